@@ -70,7 +70,7 @@ final class FoldPlanner {
             budgets.clearFaults(site, Source.MANIFESTS);
             membership.takeManifest(site, presented.manifest());
         } else if (arrival instanceof Arrival.Shared shared) {
-            budgets.count(site, Source.MASKS, shared.offset());
+            budgets.countMask(site, shared.mask().packedBytes(), shared.offset());
             budgets.clearFaults(site, Source.MASKS);
             generator.masks().add(shared.mask(), shared.offset());
         } else if (arrival instanceof Arrival.Unreadable record) {

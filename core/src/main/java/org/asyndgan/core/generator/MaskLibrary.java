@@ -40,8 +40,11 @@ import org.asyndgan.imaging.image.Resize;
  */
 public final class MaskLibrary {
 
+    /** The budget for the {@link SharedMask#packedBytes} of one site. */
+    public static final long MAX_BYTES_PER_SITE = 4L << 30;
+
     private static final int MAX_MASKS = 200_000;
-    private static final long MAX_PIXELS = 1 << 30;
+    private static final long MAX_PIXELS = MAX_MASKS * 512L * 512;
 
     /** Room for all fields of a header except the characters of its id. */
     private static final int HEADER_BYTES = 56;
@@ -63,7 +66,7 @@ public final class MaskLibrary {
         this.symmetry = run.image().symmetry();
     }
 
-    /** The maximum number of masks per site: 1 GiB of pixels or 200,000 masks, whichever is fewer. */
+    /** The maximum number of masks per site: 200,000 up to 512 x 512 pixels, and as many pixels in larger masks. */
     public static int maxMasksPerSite(RunSettings run) {
         return (int) Math.min(
                 MAX_MASKS, MAX_PIXELS / run.image().size() / run.image().size());

@@ -13,7 +13,8 @@ import org.asyndgan.core.protocol.SiteId;
  * Limits the resources that a faulty or hostile site can consume at the generator, even before it has joined.
  *
  * <p>Each topic of a site may hold five consecutive faulty records and a fixed number of records that do not answer an
- * open batch. Beyond that the topic is muted and the site is barred. Counts reset on restart. Not thread-safe.
+ * open batch. Masks also have a budget of bytes.
+ * Beyond that the topic is muted and the site is barred. Counts reset on restart. Not thread-safe.
  */
 final class TopicBudgets {
 
@@ -24,6 +25,7 @@ final class TopicBudgets {
     private final Map<SiteTopic, Integer> records = new HashMap<>();
     private final Map<SiteTopic, Integer> faults = new HashMap<>();
     private final Map<SiteTopic, Integer> deadLetters = new HashMap<>();
+    private final Map<SiteId, Long> maskBytes = new HashMap<>();
     private final Set<SiteId> barred = new HashSet<>();
     private final int maxMasks;
     private final GeneratorInbox inbox;
@@ -42,6 +44,14 @@ final class TopicBudgets {
         int max = source == Source.MASKS ? maxMasks : MAX_RECORDS;
         if (records.merge(new SiteTopic(site, source), 1, Integer::sum) > max) {
             bar(site, source, offset, "exceeds the budget of " + max + " records");
+        }
+    }
+
+    /** Counts a mask against both of its budgets. */
+    void countMask(SiteId site, int packedBytes, long offset) {
+        count(site, Source.MASKS, offset);
+        if (maskBytes.merge(site, (long) packedBytes, Long::sum) > MaskLibrary.MAX_BYTES_PER_SITE) {
+            bar(site, Source.MASKS, offset, "exceeds the budget of " + MaskLibrary.MAX_BYTES_PER_SITE + " bytes");
         }
     }
 

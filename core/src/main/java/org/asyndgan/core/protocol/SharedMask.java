@@ -3,6 +3,7 @@ package org.asyndgan.core.protocol;
 import java.util.Optional;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.PackedLabels;
 
 /**
  * A mask that a site shares with the generator.
@@ -21,5 +22,10 @@ public record SharedMask(SiteId site, String id, LabelMap labels, Crop patch, Op
     /** The labels inside the patch. */
     public LabelMap patchLabels() {
         return patch.of(labels);
+    }
+
+    /** The size of the labels on the generator's disk. */
+    public int packedBytes() {
+        return PackedLabels.of(labels).bytes();
     }
 }

@@ -1,12 +1,14 @@
 package org.asyndgan.core.site;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
@@ -100,18 +102,27 @@ public final class CopyCheck {
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
         this.isRgb = run.isRgb();
-        for (int index = 0; index < (isRgb ? 1 : run.channels()); index++) {
-            List<View> views = views(index, patients);
-            if (!views.isEmpty()) {
-                channels.add(calibrated(index, views));
-            }
+        for (List<View> views : viewsByChannel(isRgb ? 1 : run.channels(), patients)) {
+            channels.add(calibrated(views.get(0).channel(), views));
         }
-        this.threshold =
-                channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
+        this.threshold = lowestThreshold();
     }
 
-    private List<View> views(int channel, List<String> patients) {
-        List<View> views = new ArrayList<>();
+    private CopyCheck(CopyCheck indexed) {
+        this.mode = indexed.mode;
+        this.symmetries = indexed.symmetries;
+        this.masks = indexed.masks;
+        this.isRgb = indexed.isRgb;
+        this.channels.addAll(indexed.channels);
+        this.threshold = lowestThreshold();
+    }
+
+    private double lowestThreshold() {
+        return channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
+    }
+
+    private Collection<List<View>> viewsByChannel(int channelCount, List<String> patients) {
+        Map<Integer, List<View>> views = new TreeMap<>();
         List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
             // Neighbouring files are often slices of one patient, so without patient ids group them in file order.
@@ -119,14 +130,18 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                GreyGrid grid = grid(masks.sample(new MaskUse(id, 0)).image(), channel);
-                if (grid.content() >= MIN_CONTENT) {
-                    var sketch = new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)));
-                    views.add(new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT));
+                FloatTensor patch = masks.sample(new MaskUse(id, 0)).image();
+                for (int channel = 0; channel < channelCount; channel++) {
+                    GreyGrid grid = grid(patch, channel);
+                    if (grid.content() >= MIN_CONTENT) {
+                        var sketch = new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)));
+                        views.computeIfAbsent(channel, first -> new ArrayList<>())
+                                .add(new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT));
+                    }
                 }
             }
         }
-        return views;
+        return views.values();
     }
 
     private Channel calibrated(int index, List<View> views) {
@@ -151,6 +166,11 @@ public final class CopyCheck {
      */
     public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
         return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(mode, run, masks, patients));
+    }
+
+    /** Returns a check that shares this one's index and thresholds, but has seen no batch. */
+    public CopyCheck restarted() {
+        return new CopyCheck(this);
     }
 
     /** The highest correlation of a view with another patient's, excluding duplicates; 0 if there is none. */

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
@@ -39,6 +41,7 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.reference.TissueBands;
 
 /**
@@ -55,6 +58,8 @@ public final class SharedMasks {
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
     private final ClassStatistics statistics;
+    private long[] pixels = {};
+    private long packedBytes;
 
     /**
      * Assigns an id to each view of the training cases.
@@ -74,8 +79,9 @@ public final class SharedMasks {
                 int number = caseIndex * viewsPerCase + view;
                 int first = dataset.firstSlice(caseIndex);
                 long window = seed.at((long) first * viewsPerCase + view).value();
-                Crop patch = patchOf(
-                        run, dataset.mask(caseIndex, window), seed.at("patch").at(number));
+                LabelMap mask = dataset.mask(caseIndex, window);
+                Crop patch = patchOf(run, mask, seed.at("patch").at(number));
+                addToTotals(mask, patch);
                 // Further views would show the centre the same volume again.
                 Optional<SlicePosition> slice =
                         run.asksForVolumes() && view == 0 ? Optional.of(position(caseIndex, secret)) : Optional.empty();
@@ -89,6 +95,17 @@ public final class SharedMasks {
         this.dataset = dataset;
         this.views.putAll(masks.views);
         this.statistics = statistics;
+        this.pixels = masks.pixels;
+        this.packedBytes = masks.packedBytes;
+    }
+
+    private void addToTotals(LabelMap mask, Crop patch) {
+        packedBytes += PackedLabels.of(mask).bytes();
+        int[] counts = patch.of(mask).histogram();
+        pixels = Arrays.copyOf(pixels, counts.length);
+        for (int k = 0; k < counts.length; k++) {
+            pixels[k] += counts[k];
+        }
     }
 
     /** Returns the masks that a site shares. Crop positions are secret, so no run seed can single out an image. */
@@ -222,15 +239,18 @@ public final class SharedMasks {
 
     /** The total number of pixels in each of the K classes, over all patches. */
     public long[] pixels() {
-        long[] sums = {};
-        for (SharedMask mask : all()) {
-            int[] counts = mask.patchLabels().histogram();
-            sums = Arrays.copyOf(sums, counts.length);
-            for (int k = 0; k < counts.length; k++) {
-                sums[k] += counts[k];
-            }
+        return pixels.clone();
+    }
+
+    /** Fails with ADG-432 if the sum of all {@link SharedMask#packedBytes} exceeds the generator's budget. */
+    public void requirePackedBytesAtMost(long budget) {
+        if (packedBytes > budget) {
+            throw new CodedException(
+                    ErrorCode.RUN_UNSUITABLE,
+                    "The site's compressed masks take " + (packedBytes >> 20)
+                            + " MiB, but the generator accepts at most " + (budget >> 20)
+                            + " MiB. Use fewer images, or a run with fewer --image-views or a larger --image-spacing.");
         }
-        return sums;
     }
 
     /** The sorted ids of all masks. */
@@ -255,7 +275,7 @@ public final class SharedMasks {
     /** Returns a mask's patch in the orientation in which it was used. */
     public LabelMap labels(MaskUse use) {
         View view = views.get(use.mask());
-        return new Dihedral(use.flip()).of(view.patch().of(dataset.mask(view.caseIndex(), view.seed())));
+        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed(), view.patch()));
     }
 
     /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */

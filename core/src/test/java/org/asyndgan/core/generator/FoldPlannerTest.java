@@ -370,17 +370,36 @@ class FoldPlannerTest {
         }
 
         @Test
-        void thatSharesMoreThanAGibibyteOfMasks() {
+        void thatSharesMoreThanFourGibibytesOfPackedMasks() {
+            invite(SYNC, MERCY);
+            var budgets = new TopicBudgets(SYNC, link, link, GeneratorObserver.NONE);
+            planner = new FoldPlanner(generator, List.of(MERCY), budgets);
+            for (int i = 0; i < 4; i++) {
+                budgets.countMask(MERCY, 1 << 30, 0);
+            }
+            assertThat(budgets.isBarred(MERCY)).isFalse();
+
+            join(MERCY);
+
+            assertThat(next()).isEmpty();
+            assertThat(log.of(MERCY).deadLetters.all())
+                    .extracting(Rejection::reason)
+                    .containsExactly("exceeds the budget of 4294967296 bytes; the site is excluded from this run");
+        }
+
+        @Test
+        void thatSharesTooManyMasks() {
+            // 200,000 masks of 512 x 512 have as many pixels as 12,500 of 2048 x 2048.
             invite(SYNC.with("image.size", 2048), MERCY);
-            for (int i = 0; i < 1000; i++) {
-                join(MERCY);
+            for (int i = 0; i < 13_000; i++) {
+                log.of(MERCY).masks.add(new SharedMask(MERCY, "m" + i, LabelMap.of(1, 1, 2, new byte[1])));
             }
 
             assertThat(next()).isEmpty();
-            assertThat(generator.masks().end(MERCY)).isEqualTo(257);
+            assertThat(generator.masks().end(MERCY)).isEqualTo(12_501);
             assertThat(log.of(MERCY).deadLetters.all())
                     .extracting(Rejection::reason)
-                    .containsExactly("exceeds the budget of 256 records; the site is excluded from this run");
+                    .containsExactly("exceeds the budget of 12500 records; the site is excluded from this run");
         }
 
         @Test

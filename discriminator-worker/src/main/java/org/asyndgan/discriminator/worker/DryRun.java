@@ -34,6 +34,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
@@ -89,7 +90,15 @@ final class DryRun {
 
     /** Writes the files and returns the summary. */
     String write(Path folder) {
-        SiteImages images = SiteImages.read(properties, state, run, 0);
+        CaseCache cache = SiteImages.cache(state, site + ".dry-run");
+        try {
+            return write(folder, SiteImages.read(properties, state, cache, run, 0));
+        } finally {
+            cache.discard();
+        }
+    }
+
+    private String write(Path folder, SiteImages images) {
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
         SharedMasks masks = images.shared(properties, secret);
         Optional<PrivacyStatement> privacy = properties

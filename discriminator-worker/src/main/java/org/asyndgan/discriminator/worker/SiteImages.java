@@ -4,23 +4,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.InspectedSite;
-import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -30,13 +25,17 @@ import org.slf4j.LoggerFactory;
  * A site's images, loaded with the settings of one run.
  *
  * @param measured the same images for the class statistics only; their masks may have bodies that the site withholds
- * @param heapBytes upper bound of their heap usage
+ * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
  * @param smallest the training case with the lowest resolution
  */
 record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, long heapBytes, CaseSize smallest) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
-    private static final int MAX_ZOOM = 8;
+
+    /** Returns a cache in the state folder. Processes that may run at the same time need different names. */
+    static CaseCache cache(Path state, String name) {
+        return new CaseCache(state.resolve("image-cache").resolve(name));
+    }
 
     /**
      * Lists the site's files and runs the checks that do not depend on a run.
@@ -76,51 +75,29 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
     }
 
     /** Loads the images or throws a {@link CodedException}. {@code heldBytes} is the heap used by another run. */
-    static SiteImages read(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
+    static SiteImages read(SiteProperties properties, Path state, CaseCache cache, RunSettings run, long heldBytes) {
         try {
-            return load(properties, state, run, heldBytes);
+            return load(properties, state, cache, run, heldBytes);
         } catch (OutOfMemoryError e) {
             throw new CodedException(
                     ErrorCode.OUT_OF_MEMORY,
-                    "The site's images do not fit into the heap at the run's scale. Raise the limit with"
+                    "One of the site's cases does not fit into the heap at the run's scale. Raise the limit with"
                             + " JDK_JAVA_OPTIONS=-Xmx4g, or use a run with a larger --image-spacing.",
                     e);
         }
     }
 
-    private static SiteImages load(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
+    private static SiteImages load(
+            SiteProperties properties, Path state, CaseCache cache, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
         boolean skipsBody = run.image().body() && !properties.findsBody(run);
         DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
-        int size = run.image().size();
-        MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), run.patchSize(), run.patchSize());
-        network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes)
-                .require();
-
-        AtomicLong used = new AtomicLong(heldBytes);
-        var smallest = new AtomicReference<>(new CaseSize("", Integer.MAX_VALUE));
+        var progress = new LoadProgress(run, folder, heldBytes);
         InspectedSite read =
-                InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, loaded -> {
-                    network.plusImages(used.addAndGet(resampledBytes(loaded.scan(), run)))
-                            .require();
-                    if (loaded.file().split() == Split.TRAIN) {
-                        Resize scaled = loaded.scan().scaled(run.dataset());
-                        smallest.accumulateAndGet(
-                                new CaseSize(loaded.file().name(), Math.max(scaled.height(), scaled.width())),
-                                CaseSize::min);
-                    }
-                });
+                InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
         SiteDataset measured = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
         SiteDataset dataset = skipsBody || properties.sharesBody() ? measured : measured.withoutBody();
-        long masks = (long) dataset.trainSize() * run.image().views();
-        if (masks > MaskLibrary.maxMasksPerSite(run)) {
-            throw SettingsException.refused("The site would share " + masks + " masks, but the generator accepts"
-                    + " at most " + MaskLibrary.maxMasksPerSite(run)
-                    + " of this size; use fewer images, or a run with fewer --image-views");
-        }
-        long bytes = dataset.heapBytes() + masks * size * size;
-        network.plusImages(bytes + heldBytes).require();
         requireSameMeaning(run, folder, dataset, properties.ignoreWarnings());
         if (run.image().symmetry().compareTo(read.summary().images().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
@@ -130,20 +107,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
-        return new SiteImages(run, dataset, measured, bytes, smallest.get());
-    }
-
-    /** Returns the heap that a case will need at the run's scale. Refuses a scale that only magnifies its pixels. */
-    private static long resampledBytes(Scan scan, RunSettings run) {
-        Resize scaled = scan.scaled(run.dataset());
-        int size = run.image().size();
-        long pixels = (long) Math.max(size, scaled.height()) * Math.max(size, scaled.width());
-        if (Math.min(scaled.height(), scaled.width()) > size
-                && pixels > (long) MAX_ZOOM * MAX_ZOOM * scan.height() * scan.width()) {
-            throw SettingsException.refused("The run would enlarge the site's images more than " + MAX_ZOOM
-                    + " times; use a run with a larger --image-spacing or a smaller --image-load-size");
-        }
-        return CaseMemory.keptBytes(scan.slices() * pixels, run.dataset());
+        return new SiteImages(run, dataset, measured, progress.heapBytes(), progress.smallest());
     }
 
     /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */
@@ -170,6 +134,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         if (error instanceof CodedException coded
                 && (coded instanceof SettingsException
                         || coded.code() == ErrorCode.OUT_OF_MEMORY
+                        || coded.code() == ErrorCode.CACHE_UNUSABLE
                         || coded.code() == ErrorCode.STYLE_WITHOUT_CHANNEL
                         || !Files.isDirectory(Path.of(properties.data())))) {
             return coded;
@@ -184,6 +149,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
     /** Returns the masks that the site would share, with the class statistics if it allows that. */
     SharedMasks shared(SiteProperties properties, byte[] secret) {
         SharedMasks masks = SharedMasks.of(run, dataset, secret);
+        masks.requirePackedBytesAtMost(MaskLibrary.MAX_BYTES_PER_SITE);
         if (properties.withholdSliceOrder()) {
             masks = masks.withoutSliceOrder();
         }

@@ -21,7 +21,6 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.AnswerJournal;
-import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
@@ -29,9 +28,9 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
-import org.asyndgan.discriminator.audit.MaskExamples;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.link.SiteLink;
@@ -65,9 +64,14 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SitePolicy policy;
     private final SiteDecisions decisions;
     private final SiteRuns runs;
+    private final CaseCache cache;
+    private final boolean servesOneRun;
 
-    /** The images of the latest review. */
-    private Optional<SiteImages> lastRead = Optional.empty();
+    /** The result of the latest review. */
+    private Optional<PreparedRun> lastReviewed = Optional.empty();
+
+    /** The run that was opened last; reviews of other runs do not replace it. */
+    private Optional<PreparedRun> lastJoined = Optional.empty();
 
     /** Heap used by the images of the open run; 0 between runs. */
     private long heldBytes;
@@ -88,6 +92,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         this.settings = settings;
         this.properties = properties;
         this.state = Path.of(worker.state());
+        this.servesOneRun = worker.run() != null;
+        this.cache = SiteImages.cache(state, properties.site() + (servesOneRun ? ".run-" + worker.run() : ""));
         this.view = view;
         this.policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), arguments.runFlags());
         this.link = link;
@@ -138,8 +144,9 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             policy.check(run);
             run.requireNetworksFit();
             SiteImages images = readImages(run);
-            SharedMasks masks = images.shared(properties, secret);
-            policy.check(images, masks, properties.effectiveCopyCheck());
+            PreparedRun prepared = prepare(images);
+            lastReviewed = Optional.of(prepared);
+            SharedMasks masks = prepared.masks();
             Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
                     .statement(book(folder).epsilon(properties.privacyDelta())));
             Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
@@ -154,7 +161,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                             images,
                             masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), privacy)),
                     terms,
-                    MaskExamples.select(masks.all()));
+                    prepared.examples());
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error = e instanceof CodedException coded
                     ? coded
@@ -168,6 +175,22 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                     };
             return new SiteRuns.Refusal(participation, error.getMessage());
         }
+    }
+
+    /** Applies the policy's rules about the data, unless the same run and data have already passed them. */
+    private PreparedRun prepare(SiteImages images) {
+        for (Optional<PreparedRun> known : List.of(lastJoined, lastReviewed)) {
+            if (known.isPresent() && known.get().isValidFor(images)) {
+                return known.get();
+            }
+        }
+        LOG.info(
+                "Selecting patches run={} images={}",
+                images.run().name(),
+                images.dataset().trainSize());
+        SharedMasks masks = images.shared(properties, secret);
+        policy.check(images, masks, properties.effectiveCopyCheck());
+        return new PreparedRun(images, masks, properties.effectiveCopyCheck());
     }
 
     /** Once the site has joined a run, the run is known to fit, and the centre would treat a decline as a withdrawal. */
@@ -224,17 +247,21 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private RunTask join(RunContext context) {
         RunSettings run = context.run();
         Path folder = context.state();
-        SiteImages images = lastRead.orElseThrow();
+        PreparedRun prepared = lastReviewed.orElseThrow();
+        SiteImages images = prepared.images();
+        lastJoined = lastReviewed;
+        cache.pin();
         heldBytes = images.heapBytes();
         context.own((AutoCloseable) () -> {
+            cache.release();
             heldBytes = 0;
             account = Optional.empty();
         });
         account = properties
                 .ledger()
                 .map(ledger -> context.own(new LedgerAccount(ledger, run.name(), plan(images, ledger))));
-        LocalSite site = context.own(
-                LocalSite.of(run, images.shared(properties, secret), secret, account.map(PrivacyAccount.class::cast)));
+        LocalSite site =
+                context.own(LocalSite.of(run, prepared.masks(), secret, account.map(PrivacyAccount.class::cast)));
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
@@ -266,7 +293,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         var snapshots = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
         SiteLoop loop = new SiteLoop(
                 site.discriminator(),
-                CopyCheck.of(properties.effectiveCopyCheck(), run, site.masks(), images.patients()),
+                prepared.newCopyCheck(),
                 session,
                 properties.sendRealScores(),
                 context.own(new SiteLink(context.link(), run, properties.site())),
@@ -275,7 +302,15 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 System::nanoTime,
                 telemetry);
         loop.recover();
-        return new SiteTask(run, loop, telemetry, runs);
+        return new SiteTask(run, loop, telemetry, runs, this::finished);
+    }
+
+    /** The cache of a worker with a named run serves no later run. */
+    private void finished() {
+        if (servesOneRun) {
+            view.releaseImages();
+            cache.discard();
+        }
     }
 
     private DpSgdSettings plan(SiteImages images, Path ledger) {
@@ -288,14 +323,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     }
 
     private SiteImages readImages(RunSettings run) {
-        // Frees the memory of earlier images first.
-        lastRead = Optional.empty();
+        // Loading may evict the images that the page shows.
         if (heldBytes == 0) {
             view.releaseImages();
         }
         try {
-            lastRead = Optional.of(SiteImages.read(properties, state, run, heldBytes));
-            return lastRead.get();
+            return SiteImages.read(properties, state, cache, run, heldBytes);
         } catch (RuntimeException e) {
             view.refusedRun(run.name(), String.valueOf(e.getMessage()));
             throw SiteImages.withoutFileNames(properties, e);

@@ -464,7 +464,7 @@ final class SiteRuns implements RunSelector {
     /** Access to the site's data and connection. */
     interface Site {
 
-        /** Reads the site's files, never from a cache, and checks a run against its policy, data, memory and budget. */
+        /** Looks for changes in the site's files, and checks a run against its policy, data, memory and budget. */
         Review review(RunSettings run);
 
         /**

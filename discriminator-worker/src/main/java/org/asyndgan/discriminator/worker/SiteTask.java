@@ -13,15 +13,17 @@ final class SiteTask implements RunTask {
     private final RunSettings run;
     private final SiteTelemetry telemetry;
     private final SiteRuns runs;
+    private final Runnable onFinish;
 
     /** Empty once a decision has interrupted a step. {@link SiteRuns} then publishes the site's state. */
     private Optional<SiteLoop> loop;
 
-    SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs) {
+    SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs, Runnable onFinish) {
         this.run = run;
         this.loop = Optional.of(loop);
         this.telemetry = telemetry;
         this.runs = runs;
+        this.onFinish = onFinish;
     }
 
     @Override
@@ -51,6 +53,7 @@ final class SiteTask implements RunTask {
             loop.ifPresent(SiteLoop::snapshot);
             telemetry.finished();
         }
+        onFinish.run();
     }
 
     @Override

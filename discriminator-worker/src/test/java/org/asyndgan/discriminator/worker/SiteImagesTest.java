@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -103,10 +105,35 @@ class SiteImagesTest {
         long held = Runtime.getRuntime().maxMemory() - network - 500_000;
         RunSettings fine = RUN.with("image.spacing", 0.125);
 
-        assertThat(read(fine, 0).heapBytes()).isGreaterThan(1_500_000);
+        // The images are on disk, so their scale costs heap only while a slice is resampled.
+        assertThat(read(fine, 0).heapBytes()).isEqualTo(read(RUN, 0).heapBytes());
         // The second volume is never reached.
         Files.writeString(folder.resolve("data/images/doe-1_0000.nii"), "damaged");
         assertThat(logged(fine, held).code()).isEqualTo(ErrorCode.OUT_OF_MEMORY);
+    }
+
+    @Test
+    void keepsWhatItDerivedUntilTheRunOrTheDataChanges() throws IOException {
+        SiteImages images = read(RUN, 0);
+        var prepared = new PreparedRun(images, images.shared(properties(), new byte[16]), CopyCheck.Mode.PAUSE);
+        prepared.newCopyCheck();
+
+        FolderTree.remove(folder.resolve("state"));
+        assertThat(prepared.newCopyCheck()).as("needs no image").isPresent();
+        assertThat(prepared.isValidFor(read(RUN, 0))).isTrue();
+        assertThat(prepared.isValidFor(read(RUN.with("seed", 99), 0))).isFalse();
+        write("images/doe-1_0000.nii", voxel -> voxel % 200);
+        assertThat(prepared.isValidFor(read(RUN, 0))).isFalse();
+    }
+
+    @Test
+    void countsItsMasksAsTheGeneratorDoes() {
+        SharedMasks masks = read(RUN, 0).shared(properties(), new byte[16]);
+        int bytes = masks.all().stream().mapToInt(SharedMask::packedBytes).sum();
+
+        masks.requirePackedBytesAtMost(bytes);
+        assertThatThrownBy(() -> masks.requirePackedBytesAtMost(bytes - 1))
+                .hasMessageContainingAll("--image-views", "ADG-432");
     }
 
     @Test
@@ -183,7 +210,8 @@ class SiteImagesTest {
     }
 
     private SiteImages read(RunSettings run, long heldBytes) {
-        return SiteImages.read(properties(), folder.resolve("state"), run, heldBytes);
+        Path state = folder.resolve("state");
+        return SiteImages.read(properties(), state, SiteImages.cache(state, "mercy"), run, heldBytes);
     }
 
     /** Returns the error of a refused run as the log and /health show it, after checking that it names no file. */

@@ -17,10 +17,10 @@ class GeneratorMemoryTest {
 
     @Test
     void countsATeacherAndTheIndexOfAsManyMasksAsEachSiteMayShare() {
-        // 1 GiB is 16,384 masks of 256 x 256, with three ints each.
+        // 200,000 masks, with three ints and room for three longs each.
         try (Network network = CentralGenerator.network(SYNC)) {
             long teacher = (long) Float.BYTES * network.parameters().count();
-            assertThat(heap(SYNC, 100) - heap(SYNC, 1)).isEqualTo(99 * (16_384 * 12 + teacher));
+            assertThat(heap(SYNC, 100) - heap(SYNC, 1)).isEqualTo(99 * (200_000 * 36 + teacher));
         }
     }
 

@@ -3,6 +3,7 @@ package org.asyndgan.imaging.dataset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageDecoder;
@@ -70,6 +71,15 @@ public final class LabelReader {
     /** Returns the colours {@code #rrggbb} of the values from 1 on; empty without RGB masks or with a labelmap.txt. */
     public List<String> colours() {
         return table.map(ColourTable::unnamedColours).orElse(List.of());
+    }
+
+    /** Describes all that determines the values of a label picture, apart from its own file. */
+    String rule() {
+        return List.of(
+                        mapping,
+                        reference.map(Reference::palette),
+                        table.map(colours -> new TreeMap<>(colours.values())))
+                .toString();
     }
 
     /** Whether indexed files are read as palette indices. */

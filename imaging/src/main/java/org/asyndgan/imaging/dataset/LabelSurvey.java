@@ -77,6 +77,21 @@ public final class LabelSurvey {
         }
     }
 
+    /** Adds all labels of another survey. */
+    public void addAll(LabelSurvey other) {
+        values.addAll(other.values);
+        other.softness.forEach((value, counts) ->
+                softness.merge(value, counts.clone(), (a, b) -> new long[] {a[0] + b[0], a[1] + b[1]}));
+        highest.addAll(other.highest);
+        isWithoutGaps &= other.isWithoutGaps;
+        spots += other.spots;
+        compactSpots += other.compactSpots;
+        hasOneBesideLargest |= other.hasOneBesideLargest;
+        framed += other.framed;
+        voidPixels += other.voidPixels;
+        rimPixels += other.rimPixels;
+    }
+
     /** Whether a void pixel is in a short run along one axis that has different values at its two ends. */
     private static boolean separates(RawImage label, int position, int stride, int length) {
         int index = position / stride % length;

@@ -15,11 +15,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
@@ -34,9 +32,10 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 
 /**
- * One site's real cases in memory, at the run's scale but not yet cropped. Every slice of a volume is one image.
+ * One site's real cases at the run's scale, not yet cropped. Every slice of a volume is one image.
  *
- * <p>Images have 16 bits per value. Immutable and thread-safe. A sample depends only on its index and seed.
+ * <p>Images have 16 bits per value, and are on the heap or in a {@link CaseCache}.
+ * Immutable and thread-safe. A sample depends only on its index and seed.
  */
 public final class SiteDataset {
 
@@ -71,35 +70,25 @@ public final class SiteDataset {
      * @throws CodedException ADG-205 to 207, 210, 215 to 217, 630, 631 or 635 if a file is invalid
      */
     public static SiteDataset load(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
-        return load(folder, classes, settings, loaded -> {});
+        LabelReader reading = LabelReader.of(folder);
+        return collect(
+                folder,
+                settings,
+                file -> PreparedCase.of(LoadedCase.read(folder, file, reading, settings.plane()), classes, settings));
     }
 
-    /** Reads every case of a site, and passes each to an observer before it is resampled. */
-    public static SiteDataset load(
-            SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedCase> observer) {
-        LabelReader reading = LabelReader.of(folder);
+    static SiteDataset collect(SiteFolder folder, DatasetSettings settings, Function<CaseFiles, PreparedCase> prepare) {
         Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
         Map<Set<Integer>, Path> missing = new LinkedHashMap<>();
         BodyCoverage coverage = BodyCoverage.NONE;
         for (CaseFiles file : folder.cases()) {
             // Only one case at a time is in memory at native resolution.
-            LoadedCase loaded = LoadedCase.read(folder, file, reading, settings.plane());
-            observer.accept(loaded);
+            PreparedCase prepared = prepare.apply(file);
             if (file.split() == Split.TRAIN) {
-                int[] positions = loaded.scan().positionsOf(settings);
-                missing.putIfAbsent(
-                        IntStream.range(0, positions.length)
-                                .filter(c -> positions[c] < 0)
-                                .boxed()
-                                .collect(Collectors.toSet()),
-                        file.image());
+                missing.putIfAbsent(prepared.missingChannels(), file.image());
+                coverage = coverage.plus(prepared.coverage());
             }
-            ScanBody body = settings.body() ? new ScanBody(loaded.scan()) : null;
-            if (body != null && file.split() == Split.TRAIN) {
-                coverage = coverage.plus(body.coverage());
-            }
-            cases.computeIfAbsent(file.split(), split -> new ArrayList<>())
-                    .addAll(WorkingCase.of(loaded, classes, settings, body));
+            cases.computeIfAbsent(file.split(), split -> new ArrayList<>()).addAll(prepared.slices());
         }
         if (missing.size() > 1) {
             throw new DatasetException(
@@ -129,7 +118,7 @@ public final class SiteDataset {
             }
         }
         List<WorkingCase> cases = train.stream()
-                .map(sample -> new WorkingCase(sample.image(), sample.labels(), WorkingCase.Source.NONE))
+                .map(sample -> WorkingCase.of(sample.image(), sample.labels(), WorkingCase.Source.NONE))
                 .toList();
         return new SiteDataset(
                 name, settings, Set.of(), BodyCoverage.NONE, split -> split == Split.TRAIN ? cases : List.of());
@@ -158,7 +147,7 @@ public final class SiteDataset {
 
     private SiteDataset relabelled(UnaryOperator<LabelMap> change) {
         return new SiteDataset(site, settings, missingChannels, BodyCoverage.NONE, split -> cases.get(split).stream()
-                .map(working -> working.with(change.apply(working.labels())))
+                .map(working -> working.relabelled(change))
                 .toList());
     }
 
@@ -187,9 +176,7 @@ public final class SiteDataset {
         for (CaseFiles file : EvenlySpaced.of(folder.cases(Split.TRAIN), SAMPLED_CASES)) {
             LoadedCase loaded = LoadedCase.read(folder, file, reading, settings.plane());
             for (WorkingCase slice : WorkingCase.of(loaded, classes, settings, new ScanBody(loaded.scan()))) {
-                LabelMap whole = slice.labels();
-                masks.add(Crop.random(whole.height(), whole.width(), settings.imageSize(), random)
-                        .of(whole));
+                masks.add(slice.labels(Crop.random(slice.height(), slice.width(), settings.imageSize(), random)));
             }
         }
         return masks;
@@ -261,13 +248,9 @@ public final class SiteDataset {
         return !missingChannels.contains(channel);
     }
 
-    /** The heap that the images and masks occupy, in bytes. */
-    public long heapBytes() {
-        long pixels = cases.values().stream()
-                .flatMap(List::stream)
-                .mapToLong(working -> working.labels().size())
-                .sum();
-        return CaseMemory.keptBytes(pixels, settings);
+    /** Whether both data sets read the same training images from the same entries of a {@link CaseCache}. */
+    public boolean hasSameImagesAs(SiteDataset other) {
+        return train.equals(other.train);
     }
 
     /**
@@ -298,8 +281,8 @@ public final class SiteDataset {
     /** The masks of a split's cases, cropped at the centre: volumes at this slice spacing in mm, or single slices if 0. */
     public List<CaseMask> caseMasks(Split split, double sliceSpacing) {
         return grouped(split, sliceSpacing).stream()
-                .map(slices -> CaseMask.generate(slices.size(), z -> centre(slices.get(z))
-                        .of(slices.get(z).labels())))
+                .map(slices ->
+                        CaseMask.generate(slices.size(), z -> slices.get(z).labels(centre(slices.get(z)))))
                 .toList();
     }
 
@@ -332,12 +315,18 @@ public final class SiteDataset {
     }
 
     private Crop centre(WorkingCase image) {
-        return Crop.centred(image.labels(), settings.imageSize());
+        int side = settings.imageSize();
+        return new Crop((image.height() - side) / 2, (image.width() - side) / 2, side);
     }
 
     /** Returns only the labels of {@link #sample}, for the same index and seed. */
     public LabelMap mask(int index, long seed) {
-        return window(index, seed).of(train.get(index).labels());
+        return train.get(index).labels(window(index, seed));
+    }
+
+    /** Returns a patch of {@link #mask(int, long)}, without decoding the rest. */
+    public LabelMap mask(int index, long seed, Crop patch) {
+        return train.get(index).labels(window(index, seed).then(patch));
     }
 
     /** Tiles that cover the test images. For privacy audits; scores use the original files. */
@@ -351,17 +340,19 @@ public final class SiteDataset {
     }
 
     private List<TrainingSample> tiles(List<WorkingCase> whole) {
-        return whole.stream()
-                .flatMap(working ->
-                        Crop.grid(working.labels().height(), working.labels().width(), settings.imageSize()).stream()
-                                .map(working::sample))
-                .toList();
+        List<Supplier<TrainingSample>> tiles = new ArrayList<>();
+        for (WorkingCase image : whole) {
+            for (Crop tile : Crop.grid(image.height(), image.width(), settings.imageSize())) {
+                tiles.add(() -> image.sample(tile));
+            }
+        }
+        return new LazyList<>(tiles.size(), i -> tiles.get(i).get());
     }
 
     private Crop window(int index, long seed) {
-        LabelMap labels = train.get(index).labels();
+        WorkingCase image = train.get(index);
         SplittableRandom random = new SplittableRandom(mixed(seed + mixed(firstSlice(index) + 1L)));
-        return Crop.random(labels.height(), labels.width(), settings.imageSize(), random);
+        return Crop.random(image.height(), image.width(), settings.imageSize(), random);
     }
 
     /** Mixes the bits of a seed, so that consecutive seeds give uncorrelated results. */

@@ -1,77 +1,112 @@
 package org.asyndgan.imaging.dataset;
 
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Resize;
 
-/** A picture or slice at the run's scale, padded to at least the image size, with 16 bits per image value. */
-final class WorkingCase {
+/**
+ * A picture or slice at the run's scale, padded to at least the image size, on the heap or in a file.
+ *
+ * <p>It is stored as [H, C, W] image values of 16 bits, so that a patch needs one read, and then {@link PackedLabels}.
+ *
+ * @param classes one pixel for each stored class, with the class that it is read as
+ */
+record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source source) {
 
     private static final float STEPS = 65535;
 
-    private final int channels;
-    private final char[] samples;
-    private final LabelMap labels;
-    private final Source source;
+    WorkingCase(Storage storage, Layout layout, Source source) {
+        this(storage, layout, LabelMap.generate(1, layout.classes(), layout.classes(), k -> k), source);
+    }
 
-    WorkingCase(FloatTensor image, LabelMap labels, Source source) {
-        this(new char[image.size()], labels, source);
-        for (int i = 0; i < samples.length; i++) {
-            samples[i] = (char) Math.round((image.at(i) + 1) / 2 * STEPS);
+    /** Stores an image [C, H, W] and its labels on the heap. */
+    static WorkingCase of(FloatTensor image, LabelMap labels, Source source) {
+        byte[] packed = PackedLabels.of(labels).toArray();
+        ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * image.size() + packed.length);
+        CharBuffer values = bytes.asCharBuffer();
+        char[] row = new char[labels.width()];
+        for (int y = 0; y < labels.height(); y++) {
+            for (int first = y * row.length; first < image.size(); first += labels.size()) {
+                for (int x = 0; x < row.length; x++) {
+                    row[x] = (char) Math.round((image.at(first + x) + 1) / 2 * STEPS);
+                }
+                values.put(row);
+            }
         }
+        byte[] stored = bytes.put(Character.BYTES * image.size(), packed).array();
+        var layout = new Layout(
+                image.dim(0), labels.height(), labels.width(), labels.classes(), stored.length, Sha256.hex(stored));
+        return new WorkingCase((from, to) -> Arrays.copyOfRange(stored, from, to), layout, source);
     }
 
-    private WorkingCase(char[] samples, LabelMap labels, Source source) {
-        this.channels = samples.length / labels.size();
-        this.samples = samples;
-        this.labels = labels;
-        this.source = source;
-    }
-
-    /** Returns every slice of a case, with or without labels. */
+    /** Returns every slice of a case, with or without labels. A slice is resampled at each access. */
     static List<WorkingCase> of(LoadedCase loaded, ClassTable classes, DatasetSettings settings, ScanBody bodyOrNull) {
         Scan scan = loaded.scan();
         LabelMap stacked = loaded.classes(classes);
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
-        List<WorkingCase> slices = new ArrayList<>();
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
-        for (int z = 0; z < scan.slices(); z++) {
+        return new LazyList<>(scan.slices(), z -> {
             LabelMap labels = size.of(stacked.slice(z, scan.height()));
             if (bodyOrNull != null) {
                 labels = BodyMask.added(labels, bodyOrNull.slice(z).resized(size));
             }
-            slices.add(new WorkingCase(
+            return of(
                     frame.around(images.apply(z)),
                     frame.around(labels),
-                    new Source(
-                            loaded.file().name() + (scan.slices() > 1 ? ", slice " + z : ""),
-                            loaded.file().patient().orElse(""),
-                            z,
-                            scan.spacing()[0])));
-        }
-        return slices;
+                    Source.of(loaded.file(), z, scan.slices(), scan.spacing()[0]));
+        });
     }
 
-    WorkingCase with(LabelMap other) {
-        return new WorkingCase(samples, other, source);
+    /** Returns the same image with other labels. The change must treat all pixels of a class alike. */
+    WorkingCase relabelled(UnaryOperator<LabelMap> change) {
+        return new WorkingCase(storage, layout, change.apply(classes), source);
     }
 
     TrainingSample sample(Crop window) {
-        FloatTensor image = FloatTensor.generate(
-                i -> samples[window.source(i, labels.height(), labels.width())] / STEPS * 2 - 1,
-                channels,
-                window.side(),
-                window.side());
-        return new TrainingSample(image, window.of(labels));
+        LabelMap labels = labels(window);
+        int side = window.side();
+        ByteBuffer rows =
+                ByteBuffer.wrap(storage.read(layout.rowStart(window.top()), layout.rowStart(window.top() + side)));
+        float[] image = new float[layout.channels() * side * side];
+        for (int c = 0; c < layout.channels(); c++) {
+            for (int y = 0; y < side; y++) {
+                rows.position(layout.rowStart(y) + Character.BYTES * (c * width() + window.left()));
+                for (int x = 0; x < side; x++) {
+                    image[(c * side + y) * side + x] = rows.getChar() / STEPS * 2 - 1;
+                }
+            }
+        }
+        return new TrainingSample(FloatTensor.adopt(image, layout.channels(), side, side), labels);
+    }
+
+    LabelMap labels(Crop window) {
+        byte[] runs = storage.read(layout.rowStart(height()), layout.bytes());
+        return new PackedLabels(height(), width(), layout.classes(), runs)
+                .mapped(classes)
+                .unpack(window);
+    }
+
+    int height() {
+        return layout.height();
+    }
+
+    int width() {
+        return layout.width();
     }
 
     String name() {
@@ -84,26 +119,34 @@ final class WorkingCase {
     }
 
     void addTo(MessageDigest digest) {
-        ByteBuffer bytes = ByteBuffer.allocate(3 * Integer.BYTES + samples.length * Character.BYTES);
-        bytes.putInt(channels)
-                .putInt(labels.height())
-                .putInt(labels.width())
-                .asCharBuffer()
-                .put(samples);
-        digest.update(bytes.clear());
-        digest.update(labels.toArray());
+        digest.update((height() + "x" + width() + ":" + layout.sha256()).getBytes(StandardCharsets.US_ASCII));
+        digest.update(classes.toArray());
     }
 
-    LabelMap labels() {
-        return labels;
+    /** Reads a range of the stored bytes. Thread-safe. */
+    @FunctionalInterface
+    interface Storage {
+        byte[] read(int from, int to);
     }
 
-    Source source() {
-        return source;
+    /** The shape of an image, and the length and hash of its stored bytes. */
+    record Layout(int channels, int height, int width, int classes, int bytes, String sha256) {
+
+        int rowStart(int row) {
+            return Character.BYTES * row * channels * width;
+        }
     }
 
     /** Where an image comes from. A picture is slice 0; {@code sliceSpacing} is in mm. */
     record Source(String name, String patient, int slice, double sliceSpacing) {
         static final Source NONE = new Source("", "", 0, 1);
+
+        static Source of(CaseFiles file, int slice, int slices, double sliceSpacing) {
+            return new Source(
+                    file.name() + (slices > 1 ? ", slice " + slice : ""),
+                    file.patient().orElse(""),
+                    slice,
+                    sliceSpacing);
+        }
     }
 }

@@ -114,7 +114,7 @@ public record Crop(int top, int left, int side) {
         }
     }
 
-    private void requireInside(int height, int width) {
+    void requireInside(int height, int width) {
         if (top + side > height || left + side > width) {
             throw new IllegalArgumentException(
                     this + " does not fit inside an image of " + height + " x " + width + " pixels");

@@ -66,6 +66,44 @@ public final class PackedLabels {
         return LabelMap.adopt(height, width, classes, pixels);
     }
 
+    /** Decodes only a crop of a map whose bytes are known to be valid. */
+    public LabelMap unpack(Crop crop) {
+        crop.requireInside(height, width);
+        int side = crop.side();
+        byte[] pixels = new byte[side * side];
+        int next = 0;
+        int runEnd = 0;
+        byte current = -1;
+        for (int y = 0; y < side; y++) {
+            int rowStart = (crop.top() + y) * width + crop.left();
+            for (int x = 0; x < side; ) {
+                while (runEnd <= rowStart + x) {
+                    byte run = runs[next++];
+                    runEnd += run < 0 ? run * run : 1;
+                    current = run < 0 ? current : run;
+                }
+                int end = Math.min(side, runEnd - rowStart);
+                Arrays.fill(pixels, y * side + x, y * side + end, current);
+                x = end;
+            }
+        }
+        return LabelMap.adopt(side, side, classes, pixels);
+    }
+
+    /** Returns a copy in which each class k is replaced by pixel k of the table. */
+    public PackedLabels mapped(LabelMap table) {
+        byte[] mapped = new byte[runs.length];
+        for (int i = 0; i < runs.length; i++) {
+            mapped[i] = runs[i] < 0 ? runs[i] : (byte) table.at(runs[i]);
+        }
+        return new PackedLabels(height, width, table.classes(), mapped);
+    }
+
+    /** The number of encoded bytes. */
+    public int bytes() {
+        return runs.length;
+    }
+
     /** Whether any pixel has this class. */
     public boolean contains(int classIndex) {
         for (byte run : runs) {

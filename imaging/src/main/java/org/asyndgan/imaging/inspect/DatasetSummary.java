@@ -99,7 +99,7 @@ public record DatasetSummary(
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading, duplicates);
         for (CaseFiles file : site.cases()) {
-            survey.add(LoadedCase.read(site, file, reading, plane));
+            survey.add(file, CaseFacts.of(LoadedCase.read(site, file, reading, plane)));
         }
         return survey.site();
     }

@@ -1,18 +1,14 @@
 package org.asyndgan.imaging.inspect;
 
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.image.RawImage;
 
 /** Finds duplicate images and shared masks by hashing their pixels. Constant images are not counted as duplicates. */
 final class DuplicateImages {
@@ -29,10 +25,9 @@ final class DuplicateImages {
     private record Place(String name, Split split) {}
 
     /** Records a case, and returns a hash of its image, label and split. */
-    int add(String site, CaseFiles file, RawImage image, RawImage label) {
-        BigInteger digest = digest(image);
-        BigInteger labelDigest = digest(label);
-        masks.add(file.split(), digest, label, labelDigest);
+    int add(String site, CaseFiles file, CaseFacts.Pixels image, CaseFacts.Labels label) {
+        BigInteger digest = image.digest();
+        masks.add(file.split(), digest, label);
         Place place = new Place(site + "/" + file.name(), file.split());
         Place duplicate = image.isUniform() ? null : seen.putIfAbsent(digest, place);
         if (duplicate != null) {
@@ -43,14 +38,7 @@ final class DuplicateImages {
                 notes.add("Duplicate images: " + duplicate.name() + " and " + place.name());
             }
         }
-        return Objects.hash(digest, labelDigest, file.split().name());
-    }
-
-    private static BigInteger digest(RawImage image) {
-        MessageDigest digest = Sha256.newDigest();
-        digest.update(image.toString().getBytes(StandardCharsets.UTF_8));
-        image.digestInto(digest);
-        return new BigInteger(1, digest.digest());
+        return Objects.hash(digest, label.digest(), file.split().name());
     }
 
     /** Names the first few duplicates. */

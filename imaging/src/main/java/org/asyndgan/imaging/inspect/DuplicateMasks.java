@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.image.RawImage;
 
 /**
  * Finds identical masks in training and test. They indicate leakage: scans of one patient, such as T1 and FLAIR, listed
@@ -25,9 +24,9 @@ final class DuplicateMasks {
     private final Map<BigInteger, Map<BigInteger, Split>> groups = new HashMap<>();
 
     /** Records a mask with the digest of its image. */
-    void add(Split split, BigInteger image, RawImage label, BigInteger labelDigest) {
-        if (label.size() - label.histogram()[0] >= MIN_LABELLED) {
-            groups.computeIfAbsent(labelDigest, none -> new HashMap<>()).putIfAbsent(image, split);
+    void add(Split split, BigInteger image, CaseFacts.Labels label) {
+        if (label.pixels() - label.background() >= MIN_LABELLED) {
+            groups.computeIfAbsent(label.digest(), none -> new HashMap<>()).putIfAbsent(image, split);
         }
     }
 

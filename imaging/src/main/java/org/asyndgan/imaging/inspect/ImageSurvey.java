@@ -13,13 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.volume.Slices;
 
 /** Collects the channels and geometry of cases, and derives from them the image settings of a run. */
 public final class ImageSurvey {
@@ -45,25 +43,25 @@ public final class ImageSurvey {
     private record Extent(
             Plane plane, double shorter, double longer, int pixels, double pixelSpacing, double sliceSpacing) {}
 
-    void add(LoadedCase loaded) {
-        Scan scan = loaded.scan();
-        channelLists.add(scan.suggestedChannels());
-        for (int c = 0; c < scan.channelNumbers().size(); c++) {
-            numbers.merge(key(scan.channelNames().get(c)), scan.channelNumbers().get(c), Math::max);
+    void add(CaseFiles file, CaseFacts facts) {
+        CaseFacts.Channels channels = facts.channels();
+        channelLists.add(channels.suggested());
+        for (int c = 0; c < channels.numbers().size(); c++) {
+            numbers.merge(key(channels.names().get(c)), channels.numbers().get(c), Math::max);
         }
-        double high = scan.height() * scan.spacing()[1];
-        double wide = scan.width() * scan.spacing()[2];
-        Plane plane = scan.volume().map(Slices::plane).orElse(Plane.NONE);
+        CaseFacts.Grid grid = facts.grid();
+        double high = grid.height() * grid.rowSpacing();
+        double wide = grid.width() * grid.columnSpacing();
         extents.add(new Extent(
-                plane,
+                grid.plane(),
                 Math.min(high, wide),
                 Math.max(high, wide),
-                Math.min(scan.height(), scan.width()),
-                Math.min(scan.spacing()[1], scan.spacing()[2]),
-                scan.spacing()[0]));
-        if (loaded.file().split() == Split.TRAIN) {
-            scan.channelNames().forEach(name -> trained.putIfAbsent(key(name), name));
-            laterality.add(loaded.file().group(), loaded.label(), scan.height());
+                Math.min(grid.height(), grid.width()),
+                Math.min(grid.rowSpacing(), grid.columnSpacing()),
+                grid.sliceSpacing()));
+        if (file.split() == Split.TRAIN) {
+            channels.names().forEach(name -> trained.putIfAbsent(key(name), name));
+            laterality.add(file.group(), facts.label().moments());
         }
     }
 

@@ -3,13 +3,14 @@ package org.asyndgan.imaging.inspect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelReader;
-import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
@@ -24,20 +25,45 @@ public record InspectedSite(SiteDataset dataset, DatasetSummary summary, Inspect
     /**
      * Loads and inspects a site in one pass.
      *
-     * @param check receives each case before it is resampled
      * @throws DatasetException ADG-205 to 207, 210 or 214 to 217 if a file is invalid
      */
     public static InspectedSite load(
-            Path data, SiteFolder folder, ClassTable table, DatasetSettings settings, Consumer<LoadedCase> check) {
+            Path data,
+            SiteFolder folder,
+            ClassTable table,
+            DatasetSettings settings,
+            CaseCache cache,
+            Listener listener) {
         DatasetFolder alone = new DatasetFolder(data, List.of(folder));
 
         DuplicateImages duplicates = new DuplicateImages();
-        SiteSurvey survey = new SiteSurvey(folder, LabelReader.of(folder), duplicates);
-        SiteDataset dataset = SiteDataset.load(folder, table, settings, check.andThen(survey::add));
+        LabelReader labels = LabelReader.of(folder);
+        SiteSurvey survey = new SiteSurvey(folder, labels, duplicates);
+        var cached = new CaseCache.Survey<>(
+                CaseFacts.class,
+                loaded -> {
+                    listener.preparing(loaded.scan());
+                    return CaseFacts.of(loaded);
+                },
+                (file, facts) -> {
+                    survey.add(file, facts);
+                    listener.loaded(file, facts.grid());
+                });
+        SiteDataset dataset = cache.load(folder, labels, table, settings, cached);
         DatasetSummary.Site site = survey.site();
         List<Warning> warnings = new ArrayList<>(site.warnings());
         warnings.addAll(duplicates.warnings());
         DatasetSummary summary = new DatasetSummary(List.of(site), table, site.images(), warnings, duplicates.notes());
         return new InspectedSite(dataset, summary, Inspection.of(alone, summary));
+    }
+
+    /** Follows the loading, and may end it with an exception. */
+    public interface Listener {
+
+        /** Called for a case that is not in the cache, before it is resampled. */
+        void preparing(Scan scan);
+
+        /** Called for every case. */
+        void loaded(CaseFiles file, CaseFacts.Grid grid);
     }
 }

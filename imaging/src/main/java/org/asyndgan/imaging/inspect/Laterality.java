@@ -20,9 +20,9 @@ final class Laterality {
     /** By patient and label value: pixel count, and sums of x and y as fractions of the side. 0 is the whole image. */
     private final Map<String, Map<Integer, double[]>> patients = new HashMap<>();
 
-    /** Adds a label whose slices of {@code height} rows are stacked. */
-    void add(String patient, RawImage label, int height) {
-        Map<Integer, double[]> sums = patients.computeIfAbsent(patient, first -> new HashMap<>());
+    /** Returns the sums of each value in a label whose slices of {@code height} rows are stacked. */
+    static Map<Integer, double[]> moments(RawImage label, int height) {
+        Map<Integer, double[]> sums = new HashMap<>();
         for (int p = 0; p < label.size(); p++) {
             if (label.at(p) > 0) {
                 double[] sum = sums.computeIfAbsent(label.at(p), first -> new double[3]);
@@ -31,6 +31,13 @@ final class Laterality {
                 sum[2] += (p / label.width() % height + 0.5) / height;
             }
         }
+        return sums;
+    }
+
+    void add(String patient, Map<Integer, double[]> moments) {
+        Map<Integer, double[]> sums = patients.computeIfAbsent(patient, first -> new HashMap<>());
+        moments.forEach(
+                (value, sum) -> sums.merge(value, sum, (a, b) -> new double[] {a[0] + b[0], a[1] + b[1], a[2] + b[2]}));
         sums.put(0, new double[] {1, 0.5, 0.5});
     }
 

@@ -33,13 +33,13 @@ final class OrientationSurvey {
         }
     }
 
-    /** Adds an image; {@code patient} is the patient id, or the image name if there is none. */
-    void add(String patient, RawImage image) {
-        if (image.isUniform()) {
+    /** Adds a {@link #thumbnail}; {@code patient} is the patient id, or the image name if there is none. */
+    void add(String patient, List<Float> thumbnail) {
+        if (thumbnail.isEmpty()) {
             return;
         }
         if (offered++ % stride == 0) {
-            images.add(new Thumbnail(patient, small(image)));
+            images.add(new Thumbnail(patient, FloatTensor.generate(thumbnail::get, 1, SIDE, SIDE)));
             if (images.size() == MAX_THUMBNAILS) {
                 thin();
             }
@@ -83,7 +83,11 @@ final class OrientationSurvey {
         return max;
     }
 
-    private static FloatTensor small(RawImage image) {
+    /** Returns the pixels of an image's thumbnail; none if the image is constant. */
+    static List<Float> thumbnail(RawImage image) {
+        if (image.isUniform()) {
+            return List.of();
+        }
         int cells = SIDE * SIDE;
         FloatTensor scaled = FloatTensor.concatRows(IntStream.range(0, image.channels())
                 .mapToObj(c -> new Resize(SIDE, SIDE)
@@ -99,10 +103,10 @@ final class OrientationSurvey {
         for (double value : grey) {
             square += (value - mean) * (value - mean);
         }
-        float[] unit = new float[cells];
+        Float[] unit = new Float[cells];
         for (int cell = 0; cell < cells; cell++) {
             unit[cell] = square == 0 ? 0 : (float) ((grey[cell] - mean) / Math.sqrt(square));
         }
-        return FloatTensor.adopt(unit, 1, SIDE, SIDE);
+        return List.of(unit);
     }
 }

@@ -13,13 +13,10 @@ import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LabelSurvey;
-import org.asyndgan.imaging.dataset.LoadedCase;
-import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.RawImage;
 
 /** Accumulates the statistics and warnings of one site, case by case. */
 final class SiteSurvey {
@@ -62,34 +59,26 @@ final class SiteSurvey {
     }
 
     /** Adds a case; fails with ADG-214 if the site's labels have too many distinct values. */
-    void add(LoadedCase loaded) {
-        Scan scan = loaded.scan();
-        RawImage image = scan.preview();
+    void add(CaseFiles file, CaseFacts facts) {
+        CaseFacts.Pixels image = facts.image();
+        CaseFacts.Labels label = facts.label();
         cases++;
-        trainImages += loaded.file().split() == Split.TRAIN ? scan.slices() : 0;
-        sizes.merge(scan.width() + " x " + scan.height(), 1, Integer::sum);
+        trainImages += file.split() == Split.TRAIN ? facts.grid().slices() : 0;
+        sizes.merge(facts.grid().width() + " x " + facts.grid().height(), 1, Integer::sum);
         bits = Math.max(bits, image.bits());
-        for (int i = 0; i < image.size(); i++) {
-            darkest = Math.min(darkest, image.at(i));
-            brightest = Math.max(brightest, image.at(i));
-        }
+        darkest = Math.min(darkest, image.darkest());
+        brightest = Math.max(brightest, image.brightest());
         uniform += image.isUniform() ? 1 : 0;
-        turned += loaded.isTurned() ? 1 : 0;
-        floats += scan.isFloat() ? 1 : 0;
-        whiteZero += loaded.isWhiteZero() ? 1 : 0;
-        if (scan.volume().isEmpty()) {
-            uprightness.add(loaded.file().group(), image);
-        }
-        labels.add(loaded.label());
-        foreground += share(loaded.label());
-        requireFewValues(loaded.file());
-        images.add(loaded);
-        contentHash = 31 * contentHash + duplicates.add(folder.name(), loaded.file(), image, loaded.label());
-        scan.volume().ifPresent(volume -> remarks.addAll(volume.remarks()));
-    }
-
-    private static double share(RawImage label) {
-        return 1 - (double) label.histogram()[0] / label.size();
+        turned += image.turned() ? 1 : 0;
+        floats += image.floats() ? 1 : 0;
+        whiteZero += label.whiteZero() ? 1 : 0;
+        uprightness.add(file.group(), image.thumbnail());
+        labels.addAll(label.survey());
+        foreground += 1 - (double) label.background() / label.pixels();
+        requireFewValues(file);
+        images.add(file, facts);
+        contentHash = 31 * contentHash + duplicates.add(folder.name(), file, image, label);
+        remarks.addAll(facts.remarks());
     }
 
     private void requireFewValues(CaseFiles file) {

@@ -45,7 +45,7 @@ class LateralityTest {
     private static Augmentation limit(int patients, Supplier<RawImage> labels) {
         Laterality laterality = new Laterality();
         for (int i = 0; i < patients; i++) {
-            laterality.add("p" + i, labels.get(), SIDE);
+            laterality.add("p" + i, Laterality.moments(labels.get(), SIDE));
         }
         return laterality.limit();
     }

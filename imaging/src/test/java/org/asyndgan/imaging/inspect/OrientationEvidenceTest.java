@@ -32,7 +32,10 @@ class OrientationEvidenceTest {
         OrientationSurvey survey = new OrientationSurvey();
         for (int i = 0; i < 60; i++) {
             double sign = i % 2 == 0 ? 1 : -1;
-            survey.add("patient " + i / 4, image((y, x) -> sign * y - sign * 2 * Math.abs(x) + 3 * x * x * (y - 0.4)));
+            survey.add(
+                    "patient " + i / 4,
+                    OrientationSurvey.thumbnail(
+                            image((y, x) -> sign * y - sign * 2 * Math.abs(x) + 3 * x * x * (y - 0.4))));
         }
 
         assertThat(OrientationEvidence.symmetryOf(List.of(survey.found()))).isEqualTo(Augmentation.MIRROR);
@@ -56,7 +59,7 @@ class OrientationEvidenceTest {
     void imagesOfOnePatientTellNothing() {
         OrientationSurvey survey = new OrientationSurvey();
         for (int i = 0; i < 20; i++) {
-            survey.add("one", image((y, x) -> y));
+            survey.add("one", OrientationSurvey.thumbnail(image((y, x) -> y)));
         }
 
         assertThat(survey.found().images()).isZero();
@@ -79,7 +82,7 @@ class OrientationEvidenceTest {
     private Augmentation symmetryOf(int images, Scene scene) {
         OrientationSurvey survey = new OrientationSurvey();
         for (int i = 0; i < images; i++) {
-            survey.add("patient " + i, image(scene));
+            survey.add("patient " + i, OrientationSurvey.thumbnail(image(scene)));
         }
         return OrientationEvidence.symmetryOf(List.of(survey.found()));
     }

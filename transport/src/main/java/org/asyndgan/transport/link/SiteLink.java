@@ -1,14 +1,16 @@
 package org.asyndgan.transport.link;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
@@ -19,6 +21,7 @@ import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.core.site.SiteOutbox;
+import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
@@ -80,25 +83,45 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
 
     @Override
     public void share(List<SharedMask> masks, Runnable check) {
-        Set<SharedMask> own = new HashSet<>(masks);
-        Set<SharedMask> unsent = new LinkedHashSet<>(masks);
-        readAll(topics.masks(site), (shared, offset) -> {
+        // The masks need not fit into the heap, so only their hashes are kept.
+        Set<String> shared = new HashSet<>();
+        readAll(topics.masks(site), (mask, offset) -> {
             check.run();
-            if (!own.contains(shared)) {
-                throw new TransportException(
-                        ErrorCode.OTHER_MASKS_SHARED,
-                        "Site " + site + " has lost or changed masks that it has shared in run "
-                                + topics.run().name()
-                                + ", so it cannot evaluate images generated from them. Restore its images and state"
-                                + " folder, or let it join a new run.",
-                        null);
+            shared.add(hash(mask));
+            if (shared.size() > masks.size()) {
+                throw otherMasksShared();
             }
-            unsent.remove(shared);
         });
-        List<SharedMask> rest = List.copyOf(unsent);
+        List<Integer> unsent = new ArrayList<>();
+        for (int i = 0; i < masks.size(); i++) {
+            if (shared.isEmpty() || !shared.remove(hash(masks.get(i)))) {
+                unsent.add(i);
+            }
+        }
+        if (!shared.isEmpty()) {
+            throw otherMasksShared();
+        }
+        List<SharedMask> rest = new LazyList<>(unsent.size(), i -> masks.get(unsent.get(i)));
         for (int from = 0; from < rest.size(); from += MASKS_PER_WRITE) {
             writeMasks(rest.subList(from, Math.min(from + MASKS_PER_WRITE, rest.size())), check);
         }
+    }
+
+    private static String hash(SharedMask mask) {
+        String labels = Sha256.hex(PackedLabels.of(mask.labels()).toArray());
+        return Sha256.hex(List.of(mask.id(), mask.patch(), mask.slice(), labels)
+                .toString()
+                .getBytes(StandardCharsets.UTF_8));
+    }
+
+    private TransportException otherMasksShared() {
+        return new TransportException(
+                ErrorCode.OTHER_MASKS_SHARED,
+                "Site " + site + " has lost or changed masks that it has shared in run "
+                        + topics.run().name()
+                        + ", so it cannot evaluate images generated from them. Restore its images and state"
+                        + " folder, or let it join a new run.",
+                null);
     }
 
     /** Checks after encoding, which waits for the centre's registry. */

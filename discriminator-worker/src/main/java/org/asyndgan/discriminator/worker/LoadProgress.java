@@ -1,0 +1,97 @@
+package org.asyndgan.discriminator.worker;
+
+import java.time.Duration;
+import org.asyndgan.core.generator.MaskLibrary;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.inspect.CaseFacts;
+import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.worker.setting.SettingsException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs how many of a site's cases are loaded, and ends the loading as soon as the run turns out to be too large. */
+final class LoadProgress implements InspectedSite.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LoadProgress.class);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+    private static final int MAX_ZOOM = 8;
+
+    /** Heap for a mask's id, patch and place in the cache. */
+    private static final long MASK_BYTES = 1024;
+
+    /** Heap for one channel of a patch in the copy check's index. */
+    private static final long SKETCH_BYTES = 256;
+
+    private final RunSettings run;
+    private final int total;
+    private final MemoryEstimate fixedMemory;
+    private SiteImages.CaseSize smallest = new SiteImages.CaseSize("", Integer.MAX_VALUE);
+    private long loggedAt = System.nanoTime();
+    private long masks;
+    private int loaded;
+    private int prepared;
+
+    /** Fails with ADG-610 if the largest picture cannot be read beside the {@code heldBytes} of another run. */
+    LoadProgress(RunSettings run, SiteFolder folder, long heldBytes) {
+        this.run = run;
+        this.total = folder.cases().size();
+        this.fixedMemory = run.discriminatorNetwork()
+                .memory(run.batchSize(), run.patchSize(), run.patchSize())
+                .plusImages(CaseMemory.of(folder, run.dataset()).reading() + heldBytes);
+        fixedMemory.require();
+        LOG.info("Checking the site's files run={} cases={}", run.name(), total);
+    }
+
+    /** Refuses a scale that only magnifies the pixels, or at which one slice does not fit into the heap. */
+    @Override
+    public void preparing(Scan scan) {
+        Resize scaled = scan.scaled(run.dataset());
+        int size = run.image().size();
+        long pixels = (long) Math.max(size, scaled.height()) * Math.max(size, scaled.width());
+        if (Math.min(scaled.height(), scaled.width()) > size
+                && pixels > (long) MAX_ZOOM * MAX_ZOOM * scan.height() * scan.width()) {
+            throw SettingsException.refused("The run would enlarge the site's images more than " + MAX_ZOOM
+                    + " times; use a run with a larger --image-spacing or a smaller --image-load-size");
+        }
+        // Resampling holds up to three copies of a slice.
+        fixedMemory
+                .plusImages(heapBytes() + 3 * pixels * Float.BYTES * run.channels())
+                .require();
+        prepared++;
+    }
+
+    @Override
+    public void loaded(CaseFiles file, CaseFacts.Grid grid) {
+        if (file.split() == Split.TRAIN) {
+            Resize scaled = grid.scaled(run.dataset());
+            smallest = smallest.min(new SiteImages.CaseSize(file.name(), Math.max(scaled.height(), scaled.width())));
+            masks += (long) grid.slices() * run.image().views();
+        }
+        if (masks > MaskLibrary.maxMasksPerSite(run)) {
+            throw SettingsException.refused("The site would share at least " + masks
+                    + " masks, but the generator accepts at most " + MaskLibrary.maxMasksPerSite(run)
+                    + " of this size; use fewer images, or a run with fewer --image-views");
+        }
+        loaded++;
+        if (loaded == total || System.nanoTime() - loggedAt > LOG_INTERVAL.toNanos()) {
+            fixedMemory.plusImages(heapBytes()).require();
+            loggedAt = System.nanoTime();
+            LOG.info("Prepared cases={} of={} fromCache={}", loaded, total, loaded - prepared);
+        }
+    }
+
+    long heapBytes() {
+        return masks * (MASK_BYTES + SKETCH_BYTES * run.channels());
+    }
+
+    SiteImages.CaseSize smallest() {
+        return smallest;
+    }
+}

@@ -1,0 +1,50 @@
+package org.asyndgan.discriminator.worker;
+
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.discriminator.audit.MaskExamples;
+import org.asyndgan.imaging.image.LabelMap;
+
+/** What a site derives from all its images for one run. It is kept across reviews and reconnections. Not thread-safe. */
+final class PreparedRun {
+
+    private final SiteImages images;
+    private final SharedMasks masks;
+    private final List<LabelMap> examples;
+    private final CopyCheck.Mode mode;
+    private Optional<CopyCheck> copyCheck = Optional.empty();
+
+    PreparedRun(SiteImages images, SharedMasks masks, CopyCheck.Mode mode) {
+        this.images = images;
+        this.masks = masks;
+        this.examples = MaskExamples.select(masks.all());
+        this.mode = mode;
+    }
+
+    /** Whether neither the run nor the training data has changed. */
+    boolean isValidFor(SiteImages current) {
+        return images.run().equals(current.run()) && images.dataset().hasSameImagesAs(current.dataset());
+    }
+
+    SiteImages images() {
+        return images;
+    }
+
+    SharedMasks masks() {
+        return masks;
+    }
+
+    List<LabelMap> examples() {
+        return examples;
+    }
+
+    /** Returns a check that has seen no batch. The index is built at the first call, so never for an unapproved run. */
+    Optional<CopyCheck> newCopyCheck() {
+        if (copyCheck.isEmpty()) {
+            copyCheck = CopyCheck.of(mode, images.run(), masks, images.patients());
+        }
+        return copyCheck.map(CopyCheck::restarted);
+    }
+}

@@ -1,0 +1,241 @@
+package org.asyndgan.imaging.dataset;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.VolumeFiles;
+
+/**
+ * Keeps a site's prepared cases on disk, so that they need no heap and are prepared only once. It holds real images.
+ *
+ * <p>There is one folder per combination of settings, and at most two: the one last {@linkplain #pin pinned} and the one
+ * last loaded. An entry is named by a hash of the case's files, so changed data never finds an old entry. Not thread-safe.
+ */
+public final class CaseCache {
+
+    /** Raise it with any change to how cases are read, surveyed, prepared or stored. */
+    private static final int FORMAT = 1;
+
+    /** Disk space that is left for snapshots and the audit log. */
+    private static final long RESERVE_BYTES = 512L << 20;
+
+    /** The number of cases from which the size of the others is estimated. */
+    private static final int MIN_ESTIMATE_CASES = 10;
+
+    private final Path root;
+    private final Path pinFile;
+    private final long reserveBytes;
+    private final FileMemo<String> hashes;
+    private final FileMemo<Boolean> intact;
+    private String lastLoaded = "";
+    private String inUse = "";
+
+    /** Uses this folder, which is created on first use and must hold nothing else. */
+    public CaseCache(Path root) {
+        this(root, RESERVE_BYTES, InstantSource.system());
+    }
+
+    CaseCache(Path root, long reserveBytes, InstantSource clock) {
+        this.root = root;
+        this.pinFile = root.resolve("pinned");
+        this.reserveBytes = reserveBytes;
+        this.hashes = new FileMemo<>(clock, CaseCache::sha256);
+        this.intact = new FileMemo<>(clock, file -> new CacheEntry(file).isIntact());
+    }
+
+    /**
+     * Loads a site as {@link SiteDataset#load} does, but decodes only the cases that have no intact entry.
+     *
+     * @return a data set that is readable until the next load, unless it is pinned
+     * @throws CodedException ADG-412 if the cache cannot be written or its disk is too small
+     */
+    public <F> SiteDataset load(
+            SiteFolder site, LabelReader labels, ClassTable classes, DatasetSettings settings, Survey<F> survey) {
+        lastLoaded = hash(
+                FORMAT,
+                settings,
+                classes.values(),
+                labels.rule(),
+                new TreeMap<>(site.description().classes()));
+        Path folder = root.resolve(lastLoaded);
+        Map<CaseFiles, Path> entries = new LinkedHashMap<>();
+        site.cases().forEach(file -> entries.put(file, folder.resolve(key(file))));
+        Map<CaseFiles, PreparedCase> cases = new HashMap<>();
+        try {
+            evict(folder, Set.copyOf(entries.values()));
+            long missing = entries.values().stream().filter(Files::notExists).count();
+            long bytes = 0;
+            for (CaseFiles file : site.cases()) {
+                var entry = new CacheEntry(entries.get(file));
+                if (!Files.exists(entry.path()) || !intact.get(entry.path())) {
+                    if (cases.size() >= MIN_ESTIMATE_CASES) {
+                        requireRoom(bytes / cases.size() * missing);
+                    }
+                    missing -= Files.deleteIfExists(entry.path()) ? 0 : 1;
+                    prepare(entry, LoadedCase.read(site, file, labels, settings.plane()), classes, settings, survey);
+                }
+                CacheEntry.Index index = entry.index();
+                cases.put(file, entry.open(index, file));
+                bytes += Files.size(entry.path());
+                survey.consumer().accept(file, index.factsAs(survey.type()));
+            }
+        } catch (IOException e) {
+            throw unusable(root, e);
+        }
+        return SiteDataset.collect(site, settings, cases::get);
+    }
+
+    /** Keeps the last loaded data set readable until {@link #release}, and its folder until another one is pinned. */
+    public void pin() {
+        inUse = lastLoaded;
+        try {
+            if (!pinned().equals(inUse)) {
+                AtomicFile.write(pinFile, file -> Files.writeString(file, inUse));
+            }
+        } catch (IOException e) {
+            throw unusable(root, e);
+        }
+    }
+
+    /** Allows the next load to delete the entries of cases that have changed or were removed. */
+    public void release() {
+        inUse = "";
+    }
+
+    /** Deletes all images, as far as possible. */
+    public void discard() {
+        FolderTree.discard(root);
+    }
+
+    private String pinned() throws IOException {
+        return Files.exists(pinFile) ? Files.readString(pinFile, StandardCharsets.ISO_8859_1) : "";
+    }
+
+    private void evict(Path folder, Set<Path> entries) throws IOException {
+        FolderTree.createPrivate(root);
+        FolderTree.createPrivate(folder);
+        List<String> kept = List.of(lastLoaded, pinned(), pinFile.getFileName().toString());
+        retain(root, path -> kept.contains(path.getFileName().toString()));
+        if (!lastLoaded.equals(inUse)) {
+            retain(folder, entries::contains);
+        }
+        hashes.forgetDeleted();
+        intact.forgetDeleted();
+    }
+
+    private static void retain(Path folder, Predicate<Path> isKept) throws IOException {
+        try (Stream<Path> paths = Files.list(folder)) {
+            for (Path path : paths.filter(isKept.negate()).toList()) {
+                FolderTree.remove(path);
+            }
+        }
+    }
+
+    private void prepare(
+            CacheEntry entry, LoadedCase loaded, ClassTable classes, DatasetSettings settings, Survey<?> survey)
+            throws IOException {
+        if (!entry.path().endsWith(key(loaded.file()))) {
+            throw new CodedException(
+                    ErrorCode.CACHE_UNUSABLE,
+                    "The site's files changed while they were being prepared. Restart the worker once they are complete.");
+        }
+        Object facts = survey.facts().apply(loaded);
+        Resize size = loaded.scan().scaled(settings);
+        long pixels =
+                (long) Math.max(settings.imageSize(), size.height()) * Math.max(settings.imageSize(), size.width());
+        requireRoom(CaseMemory.keptBytes(loaded.scan().slices() * pixels, settings));
+        PreparedCase prepared = PreparedCase.of(loaded, classes, settings);
+        // The checksum detects what a power failure leaves behind.
+        AtomicFile.writeWithoutSync(entry.path(), temporary -> new CacheEntry(temporary)
+                .write(prepared, loaded.scan().spacing()[0], facts));
+    }
+
+    private void requireRoom(long bytes) {
+        long free = root.toFile().getUsableSpace();
+        if (free - reserveBytes < bytes) {
+            throw new CodedException(
+                    ErrorCode.CACHE_UNUSABLE,
+                    "The image cache in " + root + " needs at least " + ((bytes + reserveBytes) >> 20)
+                            + " MiB of free disk space to continue, but there are " + (free >> 20)
+                            + " MiB. Free up space and restart the worker, or use a run with a larger --image-spacing.");
+        }
+    }
+
+    /** Hashes the paths and contents of all files that a case is read from. */
+    private String key(CaseFiles file) {
+        List<Path> paths = new ArrayList<>(file.scan().files().values());
+        paths.add(file.label());
+        Map<Path, String> contents = new TreeMap<>();
+        for (Path path : paths) {
+            try (Stream<Path> inside = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+                for (Path part : inside.filter(Files::isRegularFile)
+                        .filter(Files::isReadable)
+                        .toList()) {
+                    contents.put(part, hashes.get(part));
+                    Path voxels = VolumeFiles.dataFile(part).orElse(part);
+                    if (!voxels.equals(part)) {
+                        contents.put(voxels, hashes.get(voxels));
+                    }
+                }
+            } catch (IOException | UncheckedIOException e) {
+                // Matches no entry, so the case is read, which explains the problem.
+                contents.put(path, UUID.randomUUID().toString());
+            }
+        }
+        return hash(file.scan().files(), file.label(), new TreeMap<>(file.scan().channelNames()), contents);
+    }
+
+    private static String hash(Object... parts) {
+        return Sha256.hex(Arrays.toString(parts).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String sha256(Path file) throws IOException {
+        try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        }
+    }
+
+    static CodedException unusable(Path folder, IOException e) {
+        return new CodedException(
+                ErrorCode.CACHE_UNUSABLE,
+                "The image cache in " + folder + " cannot be used: " + FileErrors.reason(e)
+                        + ". Check its permissions and free disk space, and restart the worker, which rebuilds it.",
+                e);
+    }
+
+    /**
+     * What the caller needs to know about each case at native resolution. It is cached as JSON, field by field.
+     *
+     * @param facts called only for a case that must be prepared, before it is resampled
+     * @param consumer called for every case, in order
+     */
+    public record Survey<F>(Class<F> type, Function<LoadedCase, F> facts, BiConsumer<CaseFiles, F> consumer) {}
+}

@@ -1,0 +1,55 @@
+package org.asyndgan.imaging.dataset;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Remembers a value computed from a file's content until the file changes, by the rules of Git's index. Not thread-safe. */
+final class FileMemo<T> {
+
+    /** A file that changed more recently could change again without getting a new timestamp. */
+    private static final Duration TIMESTAMP_RESOLUTION = Duration.ofSeconds(3);
+
+    private final Map<Path, Known<T>> known = new HashMap<>();
+    private final InstantSource clock;
+    private final Computation<T> computation;
+
+    FileMemo(InstantSource clock, Computation<T> computation) {
+        this.clock = clock;
+        this.computation = computation;
+    }
+
+    T get(Path file) throws IOException {
+        // Unlike the modification time, ctime cannot be set back.
+        Map<String, Object> attributes = Files.readAttributes(file, "unix:size,lastModifiedTime,ctime,ino");
+        String stamp = attributes.toString();
+        Known<T> last = known.get(file);
+        if (last != null && last.stamp().equals(stamp)) {
+            return last.value();
+        }
+        Instant changed = ((FileTime) attributes.get("ctime")).toInstant();
+        boolean isSettled = changed.plus(TIMESTAMP_RESOLUTION).isBefore(clock.instant());
+        T value = computation.of(file);
+        if (isSettled) {
+            known.put(file, new Known<>(stamp, value));
+        }
+        return value;
+    }
+
+    void forgetDeleted() {
+        known.keySet().removeIf(Files::notExists);
+    }
+
+    @FunctionalInterface
+    interface Computation<T> {
+        T of(Path file) throws IOException;
+    }
+
+    private record Known<T>(String stamp, T value) {}
+}

@@ -1,0 +1,229 @@
+package org.asyndgan.imaging.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.inspect.CaseFacts;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.InspectedSite;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CaseCacheTest {
+
+    private static final ClassTable CLASSES = new ClassTable(List.of(0, 1, 2));
+    private static final DatasetSettings SETTINGS = DatasetSettings.resized(16, Modality.RGB);
+
+    /** All files look old, so their hashes are remembered. */
+    private static final InstantSource LATER = InstantSource.offset(InstantSource.system(), Duration.ofDays(1));
+
+    @TempDir
+    Path folder;
+
+    private final List<String> decoded = new ArrayList<>();
+    private CaseCache cache;
+    private String failsAt = "";
+
+    @BeforeEach
+    void writeSite() {
+        for (String name : List.of("a", "b", "c", "d", "e")) {
+            var random = new SplittableRandom(name.hashCode());
+            PngFile.write(
+                    folder.resolve("site/images/" + name + ".png"),
+                    random.ints(3 * 16 * 24, 0, 256).toArray(),
+                    3,
+                    16,
+                    24);
+            PngFile.write(
+                    folder.resolve("site/labels/" + name + ".png"),
+                    random.ints(16 * 24, 0, 3).toArray(),
+                    1,
+                    16,
+                    24);
+        }
+        restart();
+    }
+
+    @Test
+    void givesTheSameSamplesAfterARestartWithoutDecodingAFile() {
+        SiteDataset expected = SiteDataset.load(site(), CLASSES, SETTINGS);
+        load(site(), SETTINGS);
+        restart();
+
+        SiteDataset cached = load(site(), SETTINGS);
+
+        assertThat(decoded).isEmpty();
+        assertThat(cached.fingerprint()).isEqualTo(expected.fingerprint());
+        assertThat(cached.testSamples()).isNotEmpty().isEqualTo(expected.testSamples());
+        Crop patch = new Crop(3, 5, 8);
+        assertThat(cached.sample(2, 7, patch)).isEqualTo(expected.sample(2, 7).cropped(patch));
+    }
+
+    @Test
+    void givesTheSameInspectionAsTheFiles() {
+        DatasetSummary expected = DatasetSummary.of(new DatasetFolder(folder, List.of(site())));
+
+        InspectedSite cached =
+                InspectedSite.load(folder, site(), CLASSES, SETTINGS, cache, new InspectedSite.Listener() {
+                    @Override
+                    public void preparing(Scan scan) {}
+
+                    @Override
+                    public void loaded(CaseFiles file, CaseFacts.Grid grid) {}
+                });
+
+        assertThat(cached.summary().sites()).usingRecursiveComparison().isEqualTo(expected.sites());
+    }
+
+    @Test
+    void resumesAfterTheLastFinishedCase() throws IOException {
+        failsAt = "d";
+        assertThatThrownBy(() -> load(site(), SETTINGS)).hasMessage("killed");
+        Files.writeString(entries().get(0).resolveSibling("unfinished.new"), "half");
+        restart();
+
+        load(site(), SETTINGS);
+
+        assertThat(decoded).containsExactly("d", "e");
+        assertThat(entries()).hasSize(5);
+    }
+
+    @Test
+    void noticesChangedVoxelsBesideAHeaderDespiteEqualSizeAndTime() throws IOException {
+        for (String kind : List.of("images", "labels")) {
+            Files.writeString(
+                    folder.resolve("site/" + kind + "/f.mhd"),
+                    "NDims = 3\nDimSize = 16 16 2\nElementType = MET_UCHAR\nElementDataFile = f.raw\n");
+            Files.write(folder.resolve("site/" + kind + "/f.raw"), new byte[512]);
+        }
+        load(site(), SETTINGS);
+        Path voxels = folder.resolve("site/labels/f.raw");
+        FileTime modified = Files.getLastModifiedTime(voxels);
+        Files.write(voxels, Arrays.copyOf(new byte[] {1}, 512));
+        Files.setLastModifiedTime(voxels, modified);
+
+        load(site(), SETTINGS);
+
+        assertThat(decoded).containsExactly("f");
+        assertThat(entries()).hasSize(6);
+    }
+
+    @Test
+    void followsAChangedLabelMap() {
+        assertThat(load(site(), SETTINGS).mask(0, 0).histogram()[2]).isPositive();
+
+        assertThat(load(site().with(LabelMapping.parse(List.of("2=1"))), SETTINGS)
+                        .mask(0, 0)
+                        .histogram()[2])
+                .isZero();
+    }
+
+    @Test
+    void rebuildsDamagedEntries() throws IOException {
+        load(site(), SETTINGS);
+        List<Path> entries = entries();
+        byte[] bytes = Files.readAllBytes(entries.get(0));
+        bytes[100] ^= 1;
+        Files.write(entries.get(0), bytes);
+        Files.write(entries.get(1), Arrays.copyOf(Files.readAllBytes(entries.get(1)), 500));
+        Files.write(entries.get(2), new byte[0]);
+
+        load(site(), SETTINGS);
+
+        assertThat(decoded).hasSize(3);
+    }
+
+    @Test
+    void keepsOnlyThePinnedAndTheLatestSettings() throws IOException {
+        load(site(), SETTINGS);
+        cache.pin();
+        restart();
+
+        for (int size = 8; size < 12; size++) {
+            load(site(), DatasetSettings.resized(size, Modality.RGB));
+            assertThat(entries()).hasSize(10);
+        }
+
+        load(site(), SETTINGS);
+        assertThat(decoded).isEmpty();
+    }
+
+    @Test
+    void deletesARemovedCaseOnceItIsNoLongerInUse() throws IOException {
+        load(site(), SETTINGS);
+        cache.pin();
+        Files.delete(folder.resolve("site/images/a.png"));
+        Files.delete(folder.resolve("site/labels/a.png"));
+
+        load(site(), SETTINGS);
+        assertThat(entries()).hasSize(5);
+
+        cache.release();
+        load(site(), SETTINGS);
+        assertThat(entries()).hasSize(4);
+    }
+
+    @Test
+    void isReadableOnlyByItsOwner() throws IOException {
+        load(site(), SETTINGS);
+
+        assertThat(Files.getPosixFilePermissions(folder.resolve("cache")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(entries().get(0)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void leavesAReserveOnTheDisk() throws IOException {
+        cache = new CaseCache(folder.resolve("cache"), folder.toFile().getTotalSpace(), LATER);
+
+        assertThatThrownBy(() -> load(site(), SETTINGS)).hasMessageContainingAll("free disk space", "ADG-412");
+        assertThat(entries()).isEmpty();
+    }
+
+    private void restart() {
+        cache = new CaseCache(folder.resolve("cache"), 0, LATER);
+        failsAt = "";
+    }
+
+    private SiteFolder site() {
+        return SiteFolder.open(folder.resolve("site"));
+    }
+
+    private SiteDataset load(SiteFolder site, DatasetSettings settings) {
+        decoded.clear();
+        var survey = new CaseCache.Survey<>(
+                String.class, this::nameOf, (file, name) -> assertThat(name).isEqualTo(file.name()));
+        return cache.load(site, LabelReader.of(site), CLASSES, settings, survey);
+    }
+
+    private String nameOf(LoadedCase loaded) {
+        String name = loaded.file().name();
+        if (name.equals(failsAt)) {
+            throw new IllegalStateException("killed");
+        }
+        decoded.add(name);
+        return name;
+    }
+
+    private List<Path> entries() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("cache"))) {
+            return files.filter(file -> Files.isRegularFile(file) && !file.endsWith("pinned"))
+                    .toList();
+        }
+    }
+}
