@@ -1,9 +1,13 @@
 package org.asyndgan.base;
 
 import java.util.AbstractList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A read-only list that computes an element at each access, for data that need not fit into memory. */
 public final class LazyList<T> extends AbstractList<T> implements RandomAccess {
@@ -14,6 +18,27 @@ public final class LazyList<T> extends AbstractList<T> implements RandomAccess {
     public LazyList(int size, IntFunction<T> element) {
         this.size = size;
         this.element = element;
+    }
+
+    /** Returns a view of a few lists, one after the other. */
+    public static <T> List<T> concat(Collection<List<T>> lists) {
+        List<List<T>> parts = List.copyOf(lists);
+        return new LazyList<>(parts.stream().mapToInt(List::size).sum(), index -> {
+            int part = 0;
+            int rest = index;
+            while (rest >= parts.get(part).size()) {
+                rest -= parts.get(part++).size();
+            }
+            return parts.get(part).get(rest);
+        });
+    }
+
+    /** Returns a view of the elements that pass a test. Only their positions are kept. */
+    public static <T> List<T> filter(List<T> list, Predicate<T> test) {
+        int[] kept = IntStream.range(0, list.size())
+                .filter(i -> test.test(list.get(i)))
+                .toArray();
+        return new LazyList<>(kept.length, i -> list.get(kept[i]));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.ExchangedBytes;
@@ -102,9 +103,8 @@ public final class Comparison {
                 return evaluate(set, federation.global(), losses, federation.exchanged());
             }
         }
-        List<TrainingSample> realSamples = set.realSites().stream()
-                .flatMap(site -> real.training(site).stream())
-                .toList();
+        List<TrainingSample> realSamples =
+                LazyList.concat(set.realSites().stream().map(real::training).toList());
         try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
             uNet.learnFrom(synthetic, realSamples);
             return evaluate(set, uNet, train(set, uNet::step, steps), Map.of());
@@ -145,14 +145,13 @@ public final class Comparison {
     /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
     private List<String> segmentations(SegmentationTraining uNet) {
         Set<Integer> target = settings.targetClasses();
-        List<TrainingSample> showing = real.examples().values().stream()
-                .flatMap(List::stream)
-                .filter(sample -> 100
+        List<TrainingSample> showing = LazyList.filter(
+                LazyList.concat(real.examples().values()),
+                sample -> 100
                                 * target.stream()
                                         .mapToInt(k -> sample.labels().histogram()[k])
                                         .sum()
-                        > sample.labels().size())
-                .toList();
+                        > sample.labels().size());
         return EvenlySpaced.of(showing, PICTURES).stream()
                 .map(sample -> Picture.of(
                         sample.image(),
@@ -170,7 +169,7 @@ public final class Comparison {
                 file,
                 StoredCase[].class,
                 () -> source.equals(TrainingSet.PAINTED) ? paint(trial, observer) : trainGan(source, trial, observer));
-        return Stream.of(stored).map(sample -> sample.decode(run)).toList();
+        return new LazyList<>(stored.length, i -> stored[i].decode(run));
     }
 
     private StoredCase[] paint(String trial, ExperimentObserver observer) {

@@ -29,7 +29,6 @@ import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -117,13 +116,12 @@ public record SyntheticFolder(Path path) {
         try (InputStream in = Files.newInputStream(file)) {
             int bytes = SampleFile.bytesPerSample(run);
             long count = Files.size(file) / bytes;
-            SegmentationTraining.memory(run)
-                    .plusImages(count * CaseMemory.bytesPerSample(run.dataset()))
-                    .require();
-            List<TrainingSample> samples = new ArrayList<>();
-            while (samples.size() < count) {
-                samples.add(SampleFile.decode(in.readNBytes(bytes), run));
+            SegmentationTraining.memory(run).plusImages(count * bytes).require();
+            List<byte[]> stored = new ArrayList<>();
+            while (stored.size() < count) {
+                stored.add(in.readNBytes(bytes));
             }
+            List<TrainingSample> samples = new LazyList<>(stored.size(), i -> SampleFile.decode(stored.get(i), run));
             if (!Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
                 throw new IOException("it or " + RUN_FILE + " does not match the checksum in " + ORIGIN_FILE);
             }

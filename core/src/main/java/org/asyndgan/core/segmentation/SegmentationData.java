@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseMemory;
@@ -20,6 +20,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
  * The real samples of some sites at a run's scale. Maps are keyed by site and omit sites without samples.
+ * The lists decode a sample at each access.
  *
  * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
  * @param validationBySite samples for model selection; empty unless a manifest lists some
@@ -44,8 +45,7 @@ public record SegmentationData(
         Map<String, List<TrainingSample>> validation = new TreeMap<>();
         List<String> hashes = new ArrayList<>();
         for (SiteFolder site : sites) {
-            SiteFolder used = toTrainOn.contains(site.name()) ? site : site.only(Set.of(Split.VALIDATION, Split.TEST));
-            SiteDataset data = SiteDataset.load(used, run.classTable(), settings);
+            SiteDataset data = SiteDataset.load(used(site, toTrainOn), run.classTable(), settings);
             validation.put(site.name(), data.validationSamples());
             examples.put(site.name(), data.testSamples());
             if (data.trainSize() > 0) {
@@ -65,39 +65,36 @@ public record SegmentationData(
         return new SegmentationData(training, validation, examples, Integer.toHexString(hashes.hashCode()));
     }
 
+    private static SiteFolder used(SiteFolder site, Collection<String> toTrainOn) {
+        return toTrainOn.contains(site.name()) ? site : site.only(Set.of(Split.VALIDATION, Split.TEST));
+    }
+
     /** The same crops as a simulated site's discriminator sees, so that neither has more of the real images. */
     private static List<TrainingSample> windows(RunSettings run, SiteDataset site) {
         Seed seed = new Seed(run.seed()).at(site.site()).at("windows");
         int views = run.image().views();
-        return IntStream.range(0, site.trainSize() * views)
-                .mapToObj(i -> site.sample(
-                                i / views,
-                                seed.at((long) site.firstSlice(i / views) * views + i % views)
-                                        .value())
-                        .inEightBits())
-                .toList();
+        return new LazyList<>(site.trainSize() * views, i -> site.sample(
+                        i / views,
+                        seed.at((long) site.firstSlice(i / views) * views + i % views)
+                                .value())
+                .inEightBits());
     }
 
-    /** Estimates from picture headers the heap that {@link #load} needs: all samples plus the largest site's buffers. */
+    /** Estimates from picture headers the heap that {@link #load} needs: all images plus the largest case's buffers. */
     public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
         long kept = 0;
         long reading = 0;
         for (SiteFolder site : sites) {
-            int images =
-                    toTrainOn.contains(site.name()) ? site.cases(Split.TRAIN).size() : 0;
-            // Held-out images are kept as floats, which take twice the working size.
-            kept += 2
-                            * CaseMemory.of(site.only(Set.of(Split.VALIDATION, Split.TEST)), run.dataset())
-                                    .kept()
-                    + CaseMemory.bytesPerSample(run.dataset()) * run.image().views() * images;
-            reading = Math.max(reading, CaseMemory.of(site, run.dataset()).loading());
+            CaseMemory memory = CaseMemory.of(used(site, toTrainOn), run.dataset());
+            kept += memory.kept();
+            reading = Math.max(reading, memory.reading());
         }
         return kept + reading;
     }
 
     /** The validation samples of all sites, ordered by site name. */
     public List<TrainingSample> validation() {
-        return validationBySite.values().stream().flatMap(List::stream).toList();
+        return LazyList.concat(validationBySite.values());
     }
 
     public List<TrainingSample> validation(String site) {
@@ -106,7 +103,7 @@ public record SegmentationData(
 
     /** The training samples of all sites, ordered by site name. */
     public List<TrainingSample> training() {
-        return trainingBySite.values().stream().flatMap(List::stream).toList();
+        return LazyList.concat(trainingBySite.values());
     }
 
     public List<TrainingSample> training(String site) {

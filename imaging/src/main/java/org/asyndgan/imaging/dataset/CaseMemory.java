@@ -39,9 +39,4 @@ public record CaseMemory(long kept, long reading) {
                 * settings.imageSize()
                 * (4L * settings.channels().size() + 1);
     }
-
-    /** Returns the peak memory use while the site is being loaded, in bytes. */
-    public long loading() {
-        return kept + reading;
-    }
 }

@@ -244,10 +244,10 @@ class SiteDatasetTest {
 
         // Kept: 3 pairs of 64 pixels in 2 bytes and 1. While one is read: twice 64 samples, 8 bytes a pixel for its
         // label.
-        assertThat(CaseMemory.of(folder, PLAIN).loading()).isEqualTo(3 * 64 * 3 + 2 * 64 + 8 * 64);
+        assertThat(CaseMemory.of(folder, PLAIN)).isEqualTo(new CaseMemory(3 * 64 * 3, 2 * 64 + 8 * 64));
         // At 16 pixels per side the stored cases are four times as large.
         DatasetSettings scaled = settings(16, Fit.RESIZE, "grey:none");
-        assertThat(CaseMemory.of(folder, scaled).loading()).isEqualTo(3 * 256 * 3 + 2 * 64 + 8 * 64);
+        assertThat(CaseMemory.of(folder, scaled)).isEqualTo(new CaseMemory(3 * 256 * 3, 2 * 64 + 8 * 64));
     }
 
     private SiteDataset load(DatasetSettings settings) {

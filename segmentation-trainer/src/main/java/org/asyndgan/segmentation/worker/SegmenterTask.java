@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
@@ -216,8 +216,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     @Override
     public void finish() {
         Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.examples());
-        bySite.replaceAll((site, samples) ->
-                Stream.concat(real.training(site).stream(), samples.stream()).toList());
+        bySite.replaceAll((site, samples) -> LazyList.concat(List.of(real.training(site), samples)));
         report.ifPresent(page ->
                 page.accept(new TrainerResult(state, run, start, properties.testFolders(), scores, synthetic, bySite)));
     }
