@@ -298,13 +298,17 @@ public final class Scan {
 
     /** The raw values of a channel at row-major positions in the stacked slices. */
     float[] values(int number, int[] positions) {
-        List<IntToDoubleFunction> slices = IntStream.range(0, slices())
-                .mapToObj(channels.get(number).slices())
-                .toList();
+        IntFunction<IntToDoubleFunction> slices = channels.get(number).slices();
+        IntToDoubleFunction slice = slices.apply(0);
+        int first = 0;
         int area = height() * width();
         float[] values = new float[positions.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = (float) slices.get(positions[i] / area).applyAsDouble(positions[i] % area);
+            if (positions[i] < first || positions[i] >= first + area) {
+                slice = slices.apply(positions[i] / area);
+                first = positions[i] / area * area;
+            }
+            values[i] = (float) slice.applyAsDouble(positions[i] - first);
         }
         return values;
     }

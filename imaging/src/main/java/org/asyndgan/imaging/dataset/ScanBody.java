@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import java.util.BitSet;
 import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.BodyOutline;
@@ -15,11 +14,12 @@ import org.asyndgan.imaging.volume.Slices;
 final class ScanBody {
 
     private final Scan scan;
-    private final BitSet voxels = new BitSet();
+    private final boolean[] voxels;
     private BodyCoverage coverage = BodyCoverage.NONE;
 
     ScanBody(Scan scan) {
         this.scan = scan;
+        this.voxels = new boolean[scan.slices() * scan.height() * scan.width()];
         Axis slices = new Axis(scan.slices(), scan.height() * scan.width(), scan.spacing()[0]);
         Axis rows = new Axis(scan.height(), scan.width(), scan.spacing()[1]);
         Axis columns = new Axis(scan.width(), 1, scan.spacing()[2]);
@@ -33,8 +33,10 @@ final class ScanBody {
     private void outline(Axis slices, Axis rows, Axis columns) {
         int[] positions = new int[rows.size * columns.size];
         for (int z = 0; z < slices.size; z++) {
-            for (int p = 0; p < positions.length; p++) {
-                positions[p] = z * slices.stride + p / columns.size * rows.stride + p % columns.size * columns.stride;
+            for (int y = 0; y < rows.size; y++) {
+                for (int x = 0; x < columns.size; x++) {
+                    positions[y * columns.size + x] = z * slices.stride + y * rows.stride + x * columns.stride;
+                }
             }
             var outline = new BodyOutline(rows.size, columns.size, rows.spacing, columns.spacing);
             for (int channel : scan.channelNumbers()) {
@@ -43,9 +45,7 @@ final class ScanBody {
             BinaryImage body = outline.body();
             coverage = coverage.plus(outline.coverage(body));
             for (int p = 0; p < positions.length; p++) {
-                if (body.at(p)) {
-                    voxels.set(positions[p]);
-                }
+                voxels[positions[p]] = body.at(p);
             }
         }
     }
@@ -53,7 +53,7 @@ final class ScanBody {
     /** The body in one of the scan's slices, at native resolution. */
     BinaryImage slice(int z) {
         int first = z * scan.height() * scan.width();
-        return new BinaryImage(scan.height(), scan.width(), p -> voxels.get(first + p));
+        return new BinaryImage(scan.height(), scan.width(), p -> voxels[first + p]);
     }
 
     BodyCoverage coverage() {

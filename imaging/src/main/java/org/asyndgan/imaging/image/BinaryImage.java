@@ -36,7 +36,11 @@ public final class BinaryImage {
             return this;
         }
         FloatTensor covered = size.of(height, width, p -> pixels[p] ? 1 : 0);
-        return new BinaryImage(size.height(), size.width(), p -> covered.at(p) > 0.5f);
+        boolean[] result = new boolean[covered.size()];
+        for (int p = 0; p < result.length; p++) {
+            result[p] = covered.at(p) > 0.5f;
+        }
+        return new BinaryImage(size.height(), size.width(), result);
     }
 
     /** The number of set pixels. */
@@ -49,11 +53,19 @@ public final class BinaryImage {
     }
 
     BinaryImage and(BinaryImage other) {
-        return new BinaryImage(height, width, p -> pixels[p] && other.pixels[p]);
+        boolean[] result = pixels.clone();
+        for (int p = 0; p < result.length; p++) {
+            result[p] &= other.pixels[p];
+        }
+        return new BinaryImage(height, width, result);
     }
 
     BinaryImage or(BinaryImage other) {
-        return new BinaryImage(height, width, p -> pixels[p] || other.pixels[p]);
+        boolean[] result = pixels.clone();
+        for (int p = 0; p < result.length; p++) {
+            result[p] |= other.pixels[p];
+        }
+        return new BinaryImage(height, width, result);
     }
 
     /** Removes the parts into which the disc does not fit. The disc may extend beyond the border. */
@@ -74,48 +86,66 @@ public final class BinaryImage {
 
     /** Fills the gaps that are not connected to the border. */
     BinaryImage filled() {
-        var gaps = new ConnectedComponents(LabelMap.generate(height, width, 2, p -> pixels[p] ? 0 : 1));
-        boolean[] isOutside = new boolean[gaps.count() + 1];
-        for (int p = 0; p < pixels.length; p++) {
-            isOutside[gaps.at(p)] |=
-                    p < width || p >= pixels.length - width || p % width == 0 || p % width == width - 1;
+        BinaryImage framed = padded(1);
+        boolean[] result = new boolean[framed.pixels.length];
+        Arrays.fill(result, true);
+        // A step beyond the end of a row leads from the frame to the frame, which is connected anyway.
+        int row = framed.width;
+        int[] steps = {-row - 1, -row, -row + 1, -1, 1, row - 1, row, row + 1};
+        int[] stack = new int[result.length];
+        result[0] = false;
+        for (int depth = 1; depth > 0; ) {
+            int position = stack[--depth];
+            for (int step : steps) {
+                int next = position + step;
+                if (next >= 0 && next < result.length && result[next] && !framed.pixels[next]) {
+                    result[next] = false;
+                    stack[depth++] = next;
+                }
+            }
         }
-        return new BinaryImage(height, width, p -> pixels[p] || !isOutside[gaps.at(p)]);
+        return new BinaryImage(framed.height, framed.width, result).padded(-1);
     }
 
     /** Dilates the set pixels, or the gaps if {@code value} is false, one horizontal run at a time. */
     private BinaryImage grown(boolean value, double radius) {
+        int[] reaches = new int[(int) radius + 1];
+        Arrays.setAll(reaches, rise -> (int) Math.sqrt(radius * radius - (double) rise * rise));
         var result = new BinaryImage(height, width, pixels.clone());
+        boolean[] stroke = new boolean[width];
+        Arrays.fill(stroke, value);
         for (int y = 0; y < height; y++) {
-            int start = 0;
-            for (int x = 0; x <= width; x++) {
-                if (x == width || pixels[y * width + x] != value) {
-                    if (start < x) {
-                        result.paint(y, start, x, radius, value);
-                    }
-                    start = x + 1;
+            int rowEnd = (y + 1) * width;
+            for (int x = 0; x < width; ) {
+                int start = y * width + x;
+                int length = 1 + Arrays.mismatch(pixels, start, rowEnd, pixels, start + 1, rowEnd);
+                if (pixels[start] == value) {
+                    result.paint(y, x, x + length, reaches, stroke);
                 }
+                x += length;
             }
         }
         return result;
     }
 
-    /** Assigns a value to all pixels within the radius of the columns {@code from} to {@code to - 1} of a row. */
-    private void paint(int row, int from, int to, double radius, boolean value) {
-        for (int y = Math.max(0, row - (int) radius); y <= Math.min(height - 1, row + (int) radius); y++) {
-            double rise = y - row;
-            int reach = (int) Math.sqrt(radius * radius - rise * rise);
-            Arrays.fill(pixels, y * width + Math.max(0, from - reach), y * width + Math.min(width, to + reach), value);
+    /** Paints a disc, given by its half width at each rise, around the columns {@code from} to {@code to - 1} of a row. */
+    private void paint(int row, int from, int to, int[] reaches, boolean[] stroke) {
+        for (int y = Math.max(0, row - reaches.length + 1); y < Math.min(height, row + reaches.length); y++) {
+            int reach = reaches[Math.abs(y - row)];
+            int left = Math.max(0, from - reach);
+            System.arraycopy(stroke, 0, pixels, y * width + left, Math.min(width, to + reach) - left);
         }
     }
 
     /** Adds empty pixels on all sides, or crops if the padding is negative. */
     private BinaryImage padded(int padding) {
+        int rows = height + 2 * padding;
         int columns = width + 2 * padding;
-        return new BinaryImage(height + 2 * padding, columns, p -> {
-            int y = p / columns - padding;
-            int x = p % columns - padding;
-            return y >= 0 && y < height && x >= 0 && x < width && pixels[y * width + x];
-        });
+        int cut = Math.max(0, -padding);
+        boolean[] result = new boolean[rows * columns];
+        for (int y = cut; y < height - cut; y++) {
+            System.arraycopy(pixels, y * width + cut, result, (y + padding) * columns + padding + cut, width - 2 * cut);
+        }
+        return new BinaryImage(rows, columns, result);
     }
 }

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.image;
 
+import java.util.Arrays;
+
 /**
  * Finds the body in one slice as acquired, leaving out burned-in text. The result leaves the site.
  *
@@ -62,13 +64,14 @@ public final class BodyOutline {
 
     /** Marks the 3 x 3 pixels from a top left corner if all have the same value. */
     private void markIfUniform(float[] values, int corner, boolean[] isUniform) {
-        for (int n = 1; n < 9; n++) {
-            if (values[corner + n / 3 * width + n % 3] != values[corner]) {
+        float value = values[corner];
+        for (int p = corner; p < corner + 3 * width; p += width) {
+            if (values[p + 1] != value || values[p + 2] != value || values[p] != value) {
                 return;
             }
         }
-        for (int n = 0; n < 9; n++) {
-            isUniform[corner + n / 3 * width + n % 3] = true;
+        for (int p = corner; p < corner + 3 * width; p += width) {
+            Arrays.fill(isUniform, p, p + 3, true);
         }
     }
 

@@ -32,6 +32,9 @@ public record Dihedral(int element) {
      * @param image [C, H, W]; an odd number of rotations swaps H and W
      */
     public FloatTensor of(FloatTensor image) {
+        if (element == 0) {
+            return image;
+        }
         int height = image.dim(1);
         int width = image.dim(2);
         int plane = height * width;
@@ -43,6 +46,9 @@ public record Dihedral(int element) {
     }
 
     public LabelMap of(LabelMap labels) {
+        if (element == 0) {
+            return labels;
+        }
         int height = labels.height();
         int width = labels.width();
         return LabelMap.generate(

@@ -25,6 +25,9 @@ public record Frame(int height, int width, int minSide) {
     }
 
     public LabelMap around(LabelMap labels) {
+        if (Math.min(height, width) >= minSide) {
+            return labels;
+        }
         byte[] padded = new byte[rows() * columns()];
         for (int p = 0; p < labels.size(); p++) {
             padded[inFrame(p)] = (byte) labels.at(p);

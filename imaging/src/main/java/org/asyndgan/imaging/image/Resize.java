@@ -63,6 +63,9 @@ public record Resize(int height, int width) {
      * @return [1, height, width]
      */
     public FloatTensor of(int oldHeight, int oldWidth, IntToDoubleFunction pixels) {
+        if (oldHeight == height && oldWidth == width) {
+            return FloatTensor.generate(p -> (float) pixels.applyAsDouble(p), 1, height, width);
+        }
         Axis rows = Axis.between(oldHeight, height);
         Axis columns = Axis.between(oldWidth, width);
         float[] row = new float[oldWidth];

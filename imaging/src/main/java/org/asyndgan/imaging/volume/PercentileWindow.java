@@ -60,11 +60,10 @@ public record PercentileWindow(float low, float high, float floor, float backgro
         long edge = 0;
         long same = 0;
         for (float[] slice : slices) {
-            for (int p = 0; p < slice.length; p++) {
-                int y = p / width % height;
-                int x = p % width;
-                if ((y == 0 || x == 0 || y == height - 1 || x == width - 1) && Float.isFinite(slice[p])) {
-                    edge++;
+            for (int row = 0; row < slice.length / width; row++) {
+                boolean isEdgeRow = row % height == 0 || row % height == height - 1;
+                for (int p = row * width; p < (row + 1) * width; p += isEdgeRow ? 1 : Math.max(1, width - 1)) {
+                    edge += Float.isFinite(slice[p]) ? 1 : 0;
                     same += slice[p] == value ? 1 : 0;
                 }
             }

@@ -88,8 +88,10 @@ record Volume(
             first += order.isReversed(n) ? (size[n] - 1) * stride[axis] : 0;
         }
         int[] positions = new int[size[0] * size[1]];
-        for (int p = 0; p < positions.length; p++) {
-            positions[p] = first + p % size[0] * step[0] + p / size[0] * step[1] + z * step[2];
+        for (int y = 0; y < size[1]; y++) {
+            for (int x = 0; x < size[0]; x++) {
+                positions[y * size[0] + x] = first + x * step[0] + y * step[1] + z * step[2];
+            }
         }
         return positions;
     }
