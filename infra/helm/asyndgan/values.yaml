@@ -19,6 +19,7 @@ data: {claim: "", folder: ""}
 # The worker's user and group id. It must be allowed to read the images.
 user: 1000
 # The chart creates the claim RELEASE-state unless you specify one. helm uninstall keeps it.
+# A site caches its REAL IMAGES there: add 4 bytes per voxel and channel (150Gi for 500 CT scans of 512 x 512 x 300).
 state: {claim: "", size: 20Gi, storageClass: ""}
 # Likewise RELEASE-ledger, for a site with the flag privacy-epsilon.
 ledger: {claim: "", size: 1Gi, storageClass: ""}

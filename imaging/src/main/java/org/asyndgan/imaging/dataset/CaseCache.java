@@ -11,6 +11,7 @@ import java.security.DigestInputStream;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
@@ -89,7 +91,7 @@ public final class CaseCache {
         site.cases().forEach(file -> entries.put(file, folder.resolve(key(file))));
         Map<CaseFiles, PreparedCase> cases = new HashMap<>();
         try {
-            evict(folder, Set.copyOf(entries.values()));
+            evict(folder, entries.values());
             long missing = entries.values().stream().filter(Files::notExists).count();
             long bytes = 0;
             for (CaseFiles file : site.cases()) {
@@ -138,23 +140,29 @@ public final class CaseCache {
         return Files.exists(pinFile) ? Files.readString(pinFile, StandardCharsets.ISO_8859_1) : "";
     }
 
-    private void evict(Path folder, Set<Path> entries) throws IOException {
+    /** A case has the same key under all settings, so a removed case is also deleted from the pinned folder. */
+    private void evict(Path folder, Collection<Path> entries) throws IOException {
         FolderTree.createPrivate(root);
         FolderTree.createPrivate(folder);
-        List<String> kept = List.of(lastLoaded, pinned(), pinFile.getFileName().toString());
-        retain(root, path -> kept.contains(path.getFileName().toString()));
-        if (!lastLoaded.equals(inUse)) {
-            retain(folder, entries::contains);
+        Set<Path> keys = entries.stream().map(Path::getFileName).collect(Collectors.toSet());
+        List<String> kept = List.of(lastLoaded, pinned());
+        for (Path other : list(root, Files::isDirectory)) {
+            String name = other.getFileName().toString();
+            if (!kept.contains(name)) {
+                FolderTree.remove(other);
+            } else if (!name.equals(inUse)) {
+                for (Path stale : list(other, entry -> !keys.contains(entry.getFileName()))) {
+                    Files.delete(stale);
+                }
+            }
         }
         hashes.forgetDeleted();
         intact.forgetDeleted();
     }
 
-    private static void retain(Path folder, Predicate<Path> isKept) throws IOException {
+    private static List<Path> list(Path folder, Predicate<Path> filter) throws IOException {
         try (Stream<Path> paths = Files.list(folder)) {
-            for (Path path : paths.filter(isKept.negate()).toList()) {
-                FolderTree.remove(path);
-            }
+            return paths.filter(filter).toList();
         }
     }
 

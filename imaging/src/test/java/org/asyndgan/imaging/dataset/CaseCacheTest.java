@@ -173,8 +173,8 @@ class CaseCacheTest {
         assertThat(entries()).hasSize(5);
 
         cache.release();
-        load(site(), SETTINGS);
-        assertThat(entries()).hasSize(4);
+        load(site(), DatasetSettings.resized(8, Modality.RGB));
+        assertThat(entries()).hasSize(4 + 4);
     }
 
     @Test
