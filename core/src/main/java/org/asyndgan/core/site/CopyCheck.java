@@ -297,12 +297,18 @@ public final class CopyCheck {
                 .filter(candidate -> candidate.view().mask().equals(ownMask))
                 .findAny();
         float ownSimilarity = own.map(Candidate::similarity).orElse(-1f);
-        Stream<Candidate> rivals = candidates.stream()
-                .filter(candidate -> candidate.similarity() > RIVAL * ownSimilarity)
-                .filter(candidate -> !candidate.view().mask().equals(ownMask))
-                .sorted(Comparator.comparingDouble(Candidate::similarity).reversed())
-                .limit(CANDIDATES);
-        return Stream.concat(own.stream(), rivals)
+        List<Candidate> rivals = new ArrayList<>();
+        double needed = RIVAL * ownSimilarity;
+        for (Candidate candidate : candidates) {
+            if (candidate.similarity() > needed && !candidate.view().mask().equals(ownMask)) {
+                rivals.add(candidate);
+                rivals.sort(Comparator.comparingDouble(Candidate::similarity).reversed());
+                if (rivals.size() > CANDIDATES) {
+                    needed = rivals.remove(CANDIDATES).similarity();
+                }
+            }
+        }
+        return Stream.concat(own.stream(), rivals.stream())
                 .map(candidate -> match(image, poses, candidate.view()))
                 .toList();
     }
