@@ -131,9 +131,14 @@ public final class CaseCache {
         inUse = "";
     }
 
-    /** Deletes all images, as far as possible. */
+    /** Deletes all images, as far as possible, and the parent folder if that is then empty. */
     public void discard() {
         FolderTree.discard(root);
+        try {
+            Files.delete(root.getParent());
+        } catch (IOException e) {
+            // It holds other caches.
+        }
     }
 
     private String pinned() throws IOException {
