@@ -130,8 +130,17 @@ class SiteWorkerIT {
         List<RunSettings> misfits = List.of(
                 open(RUN.with(Map.of("name", "unwanted", "image.views", 2))),
                 open(RUN.with(Map.of("name", "labels", "image.labels", List.of(0, 7)))),
-                open(RUN.with(
-                        Map.of("name", "huge", "image.size", 1024, "batchSize", 16, "discriminator.width", 256))));
+                open(RUN.with(Map.of(
+                        "name",
+                        "huge",
+                        "image.size",
+                        1024,
+                        "image.patch",
+                        1024,
+                        "batchSize",
+                        16,
+                        "discriminator.width",
+                        256))));
         RunSettings second = open(RUN.with(Map.of("name", "second", "image.size", 32)));
         answer(site, second, 0, 1);
         RunAdmin.finish(link, second);
