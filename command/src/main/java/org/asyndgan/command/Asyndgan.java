@@ -47,7 +47,7 @@ public final class Asyndgan implements Runnable {
             RunsCommand.class,
             SegmentCommand.class,
             DatasetCommand.class,
-GenerateCommand.class,
+            GenerateCommand.class,
             EvaluateCommand.class,
             LiveCommand.class,
             ImportCommand.class,

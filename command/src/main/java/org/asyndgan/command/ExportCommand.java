@@ -1,6 +1,5 @@
 package org.asyndgan.command;
 
-import org.asyndgan.core.generator.GeneratorFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorFile;
 import org.asyndgan.core.generator.GeneratorSnapshot;
 import org.asyndgan.core.generator.SiteCode;
 import org.asyndgan.core.protocol.RunSettings;
@@ -127,7 +127,8 @@ public final class ExportCommand implements Runnable {
                     .getOut()
                     .println(
                             "It refines paintings, and the file omits the sites' class statistics from which they are made."
-                                    + " Use it with --initial-weights, in a run whose sites publish theirs. `generate` needs the finished run's " + GeneratorFile.NAME + ".");
+                                    + " Use it with --initial-weights, in a run whose sites publish theirs. `generate` needs the finished run's "
+                                    + GeneratorFile.NAME + ".");
         }
     }
 

@@ -1,32 +1,32 @@
 package org.asyndgan.command;
 
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.command.progress.Screen;
-import org.asyndgan.base.LazyList;
-import org.asyndgan.core.segmentation.SampleFile;
-import java.util.LinkedHashMap;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.asyndgan.imaging.dataset.MaskFolder;
-import org.asyndgan.core.generator.CentralGenerator;
-import org.asyndgan.base.Seed;
-import org.asyndgan.core.generator.References;
-import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.generator.GeneratorFile;
-import org.asyndgan.command.progress.LogFile;
-import java.util.SplittableRandom;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.nn.network.StateDictionary;
-import org.asyndgan.command.report.SyntheticFolder;
-import org.asyndgan.command.plan.RunFolder;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.network.Network;
-import org.asyndgan.core.generator.FurtherCases;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Files;
+import java.util.SplittableRandom;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.progress.Screen;
+import org.asyndgan.command.report.SyntheticFolder;
 import org.asyndgan.core.generator.CaseRenderer;
-import java.util.ArrayList;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.FurtherCases;
+import org.asyndgan.core.generator.GeneratorFile;
+import org.asyndgan.core.generator.References;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleFile;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.MaskFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.StateDictionary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,30 +34,48 @@ import picocli.CommandLine.Option;
 /** {@code asyndgan generate}: makes more cases with the generator of a finished run. */
 @Command(
         name = "generate",
-        description = "Makes more synthetic cases with the generator of a finished run, as an nnU-Net v2 data set. Needs no broker.",
+        description =
+                "Makes more synthetic cases with the generator of a finished run, as an nnU-Net v2 data set. Needs no broker.",
         footer = {
             "  ./asyndgan generate --generator runs/demo --cases 500 --style tissue --out more",
             "  ./asyndgan generate --generator generator.safetensors --masks my-labels --out mine"
         })
 public final class GenerateCommand implements Runnable {
 
-    @Option(names = "--generator", required = true, paramLabel = "PATH",
-            description = "The folder of a demo or train run, or " + GeneratorFile.NAME + " from a generator's state folder.")
+    @Option(
+            names = "--generator",
+            required = true,
+            paramLabel = "PATH",
+            description =
+                    "The folder of a demo or train run, or " + GeneratorFile.NAME + " from a generator's state folder.")
     private Path generator;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "New folder for the data set.")
     private Path out;
 
-    @Option(names = "--cases", paramLabel = "N", description = "Number of volumes or pictures (100, or one per file of --masks).")
+    @Option(
+            names = "--cases",
+            paramLabel = "N",
+            description = "Number of volumes or pictures (100, or one per file of --masks).")
     private Optional<Integer> cases = Optional.empty();
 
-    @Option(names = "--style", paramLabel = "SITE", description = "Imitates this site (default: all, mixed as in the run).")
+    @Option(
+            names = "--style",
+            paramLabel = "SITE",
+            description = "Imitates this site (default: all, mixed as in the run).")
     private Optional<String> style = Optional.empty();
 
-    @Option(names = "--with-class", paramLabel = "CLASS", split = ",", description = "Names or label values of classes that every case must contain.")
+    @Option(
+            names = "--with-class",
+            paramLabel = "CLASS",
+            split = ",",
+            description = "Names or label values of classes that every case must contain.")
     private List<String> classes = List.of();
 
-    @Option(names = "--masks", paramLabel = "DIR", description = "Your own label files, with the run's label values, instead of new masks.")
+    @Option(
+            names = "--masks",
+            paramLabel = "DIR",
+            description = "Your own label files, with the run's label values, instead of new masks.")
     private Optional<Path> masks = Optional.empty();
 
     @Mixin
@@ -84,7 +102,9 @@ public final class GenerateCommand implements Runnable {
                 Network network = CentralGenerator.network(run);
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
             screen.stage("Preparing the masks, with seed " + seed);
-            List<FurtherCases.Case> requested = masks.isPresent() ? withOwnMasks(further) : further.withNewMasks(cases.orElse(100), requiredClasses(run));
+            List<FurtherCases.Case> requested = masks.isPresent()
+                    ? withOwnMasks(further)
+                    : further.withNewMasks(cases.orElse(100), requiredClasses(run));
             List<FurtherCases.Case> planned = new ArrayList<>();
             for (FurtherCases.Case one : requested) {
                 planned.add(one);
@@ -117,7 +137,11 @@ public final class GenerateCommand implements Runnable {
             return generator;
         }
         Path inside = generator.resolve(GeneratorFile.NAME);
-        return Files.exists(inside) ? inside : new RunFolder(generator.toAbsolutePath().normalize()).stateOf("generator").resolve(GeneratorFile.NAME);
+        return Files.exists(inside)
+                ? inside
+                : new RunFolder(generator.toAbsolutePath().normalize())
+                        .stateOf("generator")
+                        .resolve(GeneratorFile.NAME);
     }
 
     private List<Integer> requiredClasses(RunSettings run) {
@@ -129,7 +153,8 @@ public final class GenerateCommand implements Runnable {
             known.put(table.name(k), withBody);
         }
         if (!known.keySet().containsAll(classes)) {
-            throw new IllegalArgumentException("--with-class " + String.join(",", classes) + " is unknown; choose from " + known.keySet());
+            throw new IllegalArgumentException(
+                    "--with-class " + String.join(",", classes) + " is unknown; choose from " + known.keySet());
         }
         return classes.stream().map(known::get).toList();
     }
@@ -139,22 +164,34 @@ public final class GenerateCommand implements Runnable {
         MaskFolder folder = new MaskFolder(masks.orElseThrow(), labels.mapping());
         List<Path> files = folder.files();
         if (cases.orElse(files.size()) < files.size()) {
-            throw new IllegalArgumentException("--cases " + cases.get() + " would leave out some of the " + files.size() + " masks; raise it, or remove files");
+            throw new IllegalArgumentException("--cases " + cases.get() + " would leave out some of the " + files.size()
+                    + " masks; raise it, or remove files");
         }
         return new LazyList<>(cases.orElse(files.size()), number -> {
             Path path = files.get(number % files.size());
-            return further.withLabels(folder.read(path, run.classTable(), run.dataset(), run.image().sliceSpacing()), number, path);
+            return further.withLabels(
+                    folder.read(
+                            path, run.classTable(), run.dataset(), run.image().sliceSpacing()),
+                    number,
+                    path);
         });
     }
 
-    private static void render(FurtherCases further, List<FurtherCases.Case> planned, CaseRenderer renderer, SampleFile samples, Screen screen) {
+    private static void render(
+            FurtherCases further,
+            List<FurtherCases.Case> planned,
+            CaseRenderer renderer,
+            SampleFile samples,
+            Screen screen) {
         GeneratorFile file = further.file();
         int count = planned.stream().mapToInt(one -> one.mask().depth()).sum();
         for (int number = 0; number < planned.size(); number++) {
             FurtherCases.Case one = planned.get(number);
             int slice = 0;
-            for (TrainingSample sample : renderer.render(one.mask(), one.style(), further.seed().at(number))) {
-                samples.add(SyntheticSample.of(file.version(), samples.gathered(), count, slice++, sample, file.origin()));
+            for (TrainingSample sample :
+                    renderer.render(one.mask(), one.style(), further.seed().at(number))) {
+                samples.add(
+                        SyntheticSample.of(file.version(), samples.gathered(), count, slice++, sample, file.origin()));
                 screen.progress("images", samples.gathered(), count, "");
             }
         }

@@ -120,7 +120,8 @@ final class LocalOptions {
             screen.note(memory.describe());
             memory.require();
             LocalStack.requireOpenFiles(data.sites().size());
-            RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs).require();
+            RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs)
+                    .require();
             folder.keep(run, plan.local());
             return data;
         } catch (RuntimeException e) {

@@ -1,42 +1,43 @@
 package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeAll;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import java.util.stream.Stream;
-import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SyntheticBatch;
-import java.util.Random;
-import org.asyndgan.command.plan.DataSettings;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.IOException;
-import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.core.protocol.SyntheticSample;
-import java.util.Optional;
-import org.asyndgan.core.site.SharedMasks;
-import java.util.stream.IntStream;
-import org.asyndgan.core.generator.GeneratorObserver;
-import java.util.Map;
-import org.asyndgan.imaging.image.BodyMask;
-import org.asyndgan.nn.network.Network;
-import org.junit.jupiter.api.io.TempDir;
-import org.asyndgan.imaging.volume.Listing;
-import org.asyndgan.core.memory.InProcessRun;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.core.segmentation.SampleFile;
-import java.util.List;
-import org.asyndgan.command.report.SyntheticFolder;
-import org.junit.jupiter.api.Test;
-import org.asyndgan.core.generator.GeneratorFile;
-import java.util.ArrayList;
-import org.asyndgan.core.generator.CentralGenerator;
-import org.apache.commons.math3.stat.StatUtils;
 import static org.asyndgan.command.VolumesTest.refusal;
 import static org.asyndgan.command.VolumesTest.said;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.command.plan.DataSettings;
+import org.asyndgan.command.report.SyntheticFolder;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorFile;
+import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.memory.InProcessRun;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleFile;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.nn.network.Network;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two sites have six volumes each, of 48 x 48 x 8 voxels of 2 x 2 x 3 mm, with a bright lesion in a body. The body is
@@ -69,14 +70,32 @@ class SyntheticVolumesTest {
             TestVolume.Values labels = labels(patient);
             int tissue = patient % 2 == 0 ? 500 + 15 * patient : 200 + 5 * patient;
             TestVolume.of(SIZE, SPACING, labels).write(site.resolve("labels" + split + "/p" + patient + ".nii"));
-            TestVolume.of(SIZE, SPACING, (x, y, z) -> Math.hypot(x - 24, y - 24) > 20 ? 0 : noise.nextInt(40) + (labels.at(x, y, z) > 0 ? 1000 : tissue + 3 * x))
+            TestVolume.of(
+                            SIZE,
+                            SPACING,
+                            (x, y, z) -> Math.hypot(x - 24, y - 24) > 20
+                                    ? 0
+                                    : noise.nextInt(40) + (labels.at(x, y, z) > 0 ? 1000 : tissue + 3 * x))
                     .write(site.resolve("images" + split + "/p" + patient + "_0000.nii"));
         }
         DatasetFolder data = DatasetFolder.open(shared.resolve("data"));
-        Map<String, Object> given = Map.of("image.patch", 32, "steps", 2, "mode", "SYNC", "generator.width", 4, "generator.samples", 96, "generator.realMasks", true);
+        Map<String, Object> given = Map.of(
+                "image.patch",
+                32,
+                "steps",
+                2,
+                "mode",
+                "SYNC",
+                "generator.width",
+                4,
+                "generator.samples",
+                96,
+                "generator.realMasks",
+                true);
         run = DataSettings.apply(RunSettings.DEFAULT.with(given), given.keySet(), data, DatasetSummary.of(data), false);
         sites = data.sites().stream()
-                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]).withStatistics(run))
+                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16])
+                        .withStatistics(run))
                 .toList();
         generator = shared.resolve(GeneratorFile.NAME);
         published = train(sites.get(0), sites.get(1), generator);
@@ -94,7 +113,8 @@ class SyntheticVolumesTest {
                 LocalSite first = LocalSite.of(run, mercy, new byte[16], Optional.empty());
                 LocalSite second = LocalSite.of(run, north, new byte[16], Optional.empty())) {
             CentralGenerator centre = CentralGenerator.of(run, network);
-            var loops = new InProcessRun(centre, List.of(first.discriminator(), second.discriminator()), Map.of(), GeneratorObserver.NONE);
+            var loops = new InProcessRun(
+                    centre, List.of(first.discriminator(), second.discriminator()), Map.of(), GeneratorObserver.NONE);
             loops.runTo(1);
             SyntheticBatch batch = centre.generate(centre.openOf(north.site())).get(0);
             assertThat(batch.images().shape()).containsExactly(1, 1, 32, 32);
@@ -115,9 +135,15 @@ class SyntheticVolumesTest {
 
     @Test
     void givesAllSlicesOfACaseOneAppearance() {
-        double[] tissue = published.stream().limit(48).mapToDouble(sample -> tissueOf(sample.toTrainingSample())).toArray();
+        double[] tissue = published.stream()
+                .limit(48)
+                .mapToDouble(sample -> tissueOf(sample.toTrainingSample()))
+                .toArray();
 
-        double withinCases = IntStream.range(0, 6).mapToDouble(i -> StatUtils.variance(tissue, 8 * i, 8)).average().orElseThrow();
+        double withinCases = IntStream.range(0, 6)
+                .mapToDouble(i -> StatUtils.variance(tissue, 8 * i, 8))
+                .average()
+                .orElseThrow();
         assertThat(withinCases).isPositive().isLessThan(StatUtils.variance(tissue) / 10);
     }
 
@@ -125,14 +151,20 @@ class SyntheticVolumesTest {
     void usesTheStyleButNoShapeOfASiteThatWithholdsTheSliceOrder() throws IOException {
         SyntheticFolder export = export(train(sites.get(0), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
 
-        List<TestVolume> ofMercy = IntStream.range(0, 28).filter(i -> i / 2 % 2 == 0).mapToObj(realLabels()::get).toList();
+        List<TestVolume> ofMercy = IntStream.range(0, 28)
+                .filter(i -> i / 2 % 2 == 0)
+                .mapToObj(realLabels()::get)
+                .toList();
         assertThat(labelsIn(export.path())).hasSize(12).isSubsetOf(ofMercy);
-        assertThat(export.samples().subList(48, 96)).map(SyntheticVolumesTest::tissueOf).allMatch(tissue -> tissue < -0.1);
+        assertThat(export.samples().subList(48, 96))
+                .map(SyntheticVolumesTest::tissueOf)
+                .allMatch(tissue -> tissue < -0.1);
     }
 
     @Test
     void exportsUnrelatedSlicesIfAllSitesWithholdTheOrder() {
-        SyntheticFolder export = export(train(sites.get(0).withoutSliceOrder(), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
+        SyntheticFolder export =
+                export(train(sites.get(0).withoutSliceOrder(), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
 
         assertThat(export.samples()).hasSize(96);
         assertThat(export.nnUNet(export.run())).doesNotContain("3d_fullres");
@@ -142,11 +174,16 @@ class SyntheticVolumesTest {
     @Test
     void theGeneratorFileHasNoRealMaskAlthoughTheDataSetHas() {
         List<List<LabelMap>> real = IntStream.range(0, 12)
-                .mapToObj(i -> published.subList(8 * i, 8 * i + 8).stream().map(SyntheticSample::labels).toList())
+                .mapToObj(i -> published.subList(8 * i, 8 * i + 8).stream()
+                        .map(SyntheticSample::labels)
+                        .toList())
                 .toList();
 
         assertThat(GeneratorFile.read(generator).masks())
-                .<List<LabelMap>>map(mask -> IntStream.range(0, mask.depth()).mapToObj(mask::slice).map(BodyMask::removed).toList())
+                .<List<LabelMap>>map(mask -> IntStream.range(0, mask.depth())
+                        .mapToObj(mask::slice)
+                        .map(BodyMask::removed)
+                        .toList())
                 .hasSize(12)
                 .doesNotContainAnyElementsOf(real);
     }
@@ -155,8 +192,12 @@ class SyntheticVolumesTest {
     void generatesMoreCasesInOneStyleWithARareClass() throws IOException {
         Path out = generate("more", "--cases=14", "--style=north", "--with-class=" + CORE, "--seed=1");
 
-        assertThat(labelsIn(out)).hasSize(14).doesNotHaveDuplicates().doesNotContainAnyElementsOf(realLabels())
-                .allMatch(labels -> labels.voxels().contains(2) && labels.spacing().equals(SPACING));
+        assertThat(labelsIn(out))
+                .hasSize(14)
+                .doesNotHaveDuplicates()
+                .doesNotContainAnyElementsOf(realLabels())
+                .allMatch(labels ->
+                        labels.voxels().contains(2) && labels.spacing().equals(SPACING));
         assertThat(new SyntheticFolder(out).samples()).allMatch(sample -> tissueOf(sample) < -0.1);
         assertThat(out.resolve("README.md")).content().contains("--seed 1").doesNotContain("north");
     }
@@ -165,14 +206,17 @@ class SyntheticVolumesTest {
     void repeatsCasesOnlyWithTheSameSeed() {
         Path first = generate("first", "--cases=1", "--seed=1").resolve("origin.txt");
 
-        assertThat(generate("same", "--cases=1", "--seed=1").resolve("origin.txt")).hasSameTextualContentAs(first);
-        assertThat(new SyntheticFolder(generate("other", "--cases=1", "--seed=2")).samples()).isNotEqualTo(new SyntheticFolder(first.getParent()).samples());
+        assertThat(generate("same", "--cases=1", "--seed=1").resolve("origin.txt"))
+                .hasSameTextualContentAs(first);
+        assertThat(new SyntheticFolder(generate("other", "--cases=1", "--seed=2")).samples())
+                .isNotEqualTo(new SyntheticFolder(first.getParent()).samples());
     }
 
     @Test
     void paintsAUsersMaskInsideABodyAtTheSpacingOfTheRun() throws IOException {
         TestVolume.Values box = (x, y, z) -> x / 8 == 2 && y / 12 == 2 && z / 2 == 2 ? 1 : 0;
-        TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * box.at(x / 2, y / 2, z / 3)).write(folder.resolve("own/a.nrrd"));
+        TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * box.at(x / 2, y / 2, z / 3))
+                .write(folder.resolve("own/a.nrrd"));
 
         Path out = generate("mine", "--masks=" + folder.resolve("own"), "--style=mercy", "--seed=1");
 
@@ -185,11 +229,16 @@ class SyntheticVolumesTest {
 
     @Test
     void refusesMasksWithOtherClassesOrGeometry() throws IOException {
-        assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x / 47 * 3))).contains("value 3", "ADG-207");
-        assertThat(refusalOf(TestVolume.of(SIZE, List.of(20, 20, 3), labels(0)))).contains("spacing", "ADG-716");
-        assertThat(refusalOf(TestVolume.of(SIZE, List.of(6, 6, 3), labels(0)))).contains("outside that square", "ADG-716");
-        assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x + y < 4 ? LESION : 0))).contains("outside the bodies", "ADG-716");
-        assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 300), labels(0)))).contains("mm apart", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x / 47 * 3)))
+                .contains("value 3", "ADG-207");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(20, 20, 3), labels(0))))
+                .contains("spacing", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(6, 6, 3), labels(0))))
+                .contains("outside that square", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x + y < 4 ? LESION : 0)))
+                .contains("outside the bodies", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 300), labels(0))))
+                .contains("mm apart", "ADG-716");
         assertThat(folder.resolve("out")).doesNotExist();
     }
 
@@ -198,17 +247,23 @@ class SyntheticVolumesTest {
         byte[] bytes = Files.readAllBytes(generator);
         bytes[bytes.length - 2] ^= 1;
 
-        assertThat(refusal("generate", "--generator=" + Files.write(folder.resolve("g"), bytes), "--out=" + folder.resolve("out"))).contains("checksum", "ADG-715");
+        assertThat(refusal(
+                        "generate",
+                        "--generator=" + Files.write(folder.resolve("g"), bytes),
+                        "--out=" + folder.resolve("out")))
+                .contains("checksum", "ADG-715");
     }
 
     private String refusalOf(TestVolume mask) throws IOException {
         Path own = mask.write(folder.resolve("own/a.nii")).getParent();
-        return refusal("generate", "--generator=" + generator, "--masks=" + own, "--seed=1", "--out=" + folder.resolve("out"));
+        return refusal(
+                "generate", "--generator=" + generator, "--masks=" + own, "--seed=1", "--out=" + folder.resolve("out"));
     }
 
     private Path generate(String name, String... flags) {
         Path out = folder.resolve(name);
-        said(Stream.concat(Stream.of("generate", "--generator=" + generator, "--out=" + out), Stream.of(flags)).toArray(String[]::new));
+        said(Stream.concat(Stream.of("generate", "--generator=" + generator, "--out=" + out), Stream.of(flags))
+                .toArray(String[]::new));
         return out;
     }
 
@@ -232,7 +287,8 @@ class SyntheticVolumesTest {
     /** Each patient's labels as class indices, followed by their mirror image. */
     private static List<TestVolume> realLabels() {
         return IntStream.range(0, 28)
-                .mapToObj(i -> TestVolume.of(SIZE, SPACING, (x, y, z) -> labels(i / 2).at(i % 2 == 0 ? x : 47 - x, y, z) / 4))
+                .mapToObj(i ->
+                        TestVolume.of(SIZE, SPACING, (x, y, z) -> labels(i / 2).at(i % 2 == 0 ? x : 47 - x, y, z) / 4))
                 .toList();
     }
 

@@ -1,7 +1,5 @@
 package org.asyndgan.command;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
@@ -28,6 +26,8 @@ import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A data set of nnU-Net with NIfTI volumes, given to commands as it is. */
 class VolumesTest {
@@ -90,7 +90,7 @@ class VolumesTest {
         assertThat(run.image().channels()).containsExactly("CT:-160..240");
         assertThat(run.image().classNames()).containsExactly("background", "liver");
         assertThat(run.image().spacing()).isEqualTo(1);
- assertThat(run.image().sliceSpacing()).isEqualTo(5);
+        assertThat(run.image().sliceSpacing()).isEqualTo(5);
     }
 
     @Test
@@ -121,11 +121,12 @@ class VolumesTest {
         var local = new LocalSettings(folder.resolve("long").toString(), List.of(), true, Map.of());
         LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
 
-        RunSettings run = DataSettings.apply(requested, Set.of("image.plane", "image.size"), found.folder(), found.summary(), false);
+        RunSettings run = DataSettings.apply(
+                requested, Set.of("image.plane", "image.size"), found.folder(), found.summary(), false);
 
         // A sagittal slice is 16 x 5 = 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
         assertThat(run.image().spacing()).isEqualTo(1.25);
- assertThat(DataSettings.describe(run, found.summary())).contains("1.3 times coarser than the data");
+        assertThat(DataSettings.describe(run, found.summary())).contains("1.3 times coarser than the data");
         assertThat(run.image().symmetry()).isEqualTo(Augmentation.NONE);
         assertThat(found.summary().trainImages()).isEqualTo(SIDE);
     }
@@ -168,7 +169,8 @@ class VolumesTest {
 
         assertThat(said).contains("site mercy would publish 1 mask", "A FACE", "--withhold-body");
         assertThat(said.contains("SLICE ORDER")).isEqualTo(!withholds);
-        assertThat(Files.readString(folder.resolve("leaves/masks.json"))).contains(withholds ? "\"slice\" : null" : "\"spacing\" : 5.0");
+        assertThat(Files.readString(folder.resolve("leaves/masks.json")))
+                .contains(withholds ? "\"slice\" : null" : "\"spacing\" : 5.0");
     }
 
     @Test

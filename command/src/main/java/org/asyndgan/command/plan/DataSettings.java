@@ -55,7 +55,14 @@ public final class DataSettings {
         if (settings.containsKey("image.spacing") && scalesToLoadSize) {
             settings.put("image.loadSize", 0);
         }
-        return run.with(settings);
+        RunSettings fitted = run.with(settings);
+        if (given.contains("segmentation.batchSize") || !fitted.dataset().hasVolumes()) {
+            return fitted;
+        }
+        // The U-Nets' larger patches come in smaller batches, so that a step costs the same.
+        double ratio = Math.pow((double) fitted.patchSize() / fitted.uNetPatchSize(), 2);
+        return fitted.with("segmentation.batchSize", (int)
+                Math.max(1, Math.round(run.segmentation().batchSize() * ratio)));
     }
 
     /** The image size that holds whole slices at the run's spacing or, if it has none, at the data's own. */
@@ -64,8 +71,9 @@ public final class DataSettings {
         int unit = run.sizeMultiple();
         long size = (Math.round(images.fieldOfView() / spacing) + unit - 1) / unit * unit;
         if (size > MAX_SIZE && run.image().spacing() > 0) {
-            throw new IllegalArgumentException("At --image-spacing " + spacing + ", whole slices need " + size + " pixels, more than the usual limit of "
-                    + MAX_SIZE + "; choose a larger spacing, or set --image-size, to which they are cropped");
+            throw new IllegalArgumentException("At --image-spacing " + spacing + ", whole slices need " + size
+                    + " pixels, more than the usual limit of " + MAX_SIZE
+                    + "; choose a larger spacing, or set --image-size, to which they are cropped");
         }
         if (size > MAX_SIZE) {
             return Map.of(

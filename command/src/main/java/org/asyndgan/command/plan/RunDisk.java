@@ -1,12 +1,12 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.core.segmentation.SampleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.SampleFile;
 
 /**
  * Disk space for the Kafka log of a local run. The whole log is retained, so that the run can be replayed.
@@ -24,7 +24,7 @@ public record RunDisk(long log, long free) {
 
     /** Estimates the size of a run on this many real images, and reads the free space on the disk of {@code folder}. */
     public static RunDisk of(RunSettings run, int sites, long images, Path folder) {
- long dataset = DATASET_COPIES * run.samples(images * run.image().views()) * SampleFile.bytesPerSample(run);
+        long dataset = DATASET_COPIES * run.samples(images * run.image().views()) * SampleFile.bytesPerSample(run);
         long elements = (long) run.channels() * run.patchSize() * run.patchSize();
         return new RunDisk(RunPlan.imagesGenerated(run, sites) * elements * BYTES_PER_ELEMENT + dataset, free(folder));
     }

@@ -56,7 +56,7 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
                 * times.uNet()
                 * run.segmentation().steps()
                 * run.segmentation().batchSize()
-                * pixels(run);
+                * Math.pow(run.uNetPatchSize(), 2);
     }
 
     /** The most U-Net steps with which all U-Nets alone take at most this long. */
@@ -92,12 +92,12 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
 
     /** The time that does not depend on any number of steps: the start, the data set, and scoring the U-Nets. */
     private double fixed(RunSettings run) {
-        double windows = Math.pow(Math.ceil(2.0 * run.image().size() / run.patchSize()) - 1, 2);
+        double windows = Math.pow(Math.ceil(2.0 * run.image().size() / run.uNetPatchSize()) - 1, 2);
         double passes =
                 TEST_IMAGES * images * windows * run.image().symmetry().flips().size();
         return START_SECONDS
                 + samples(run) * sample(run)
-                + rounds(uNets) * passes * FORWARD_SHARE * times.uNet() * pixels(run);
+                + rounds(uNets) * passes * FORWARD_SHARE * times.uNet() * Math.pow(run.uNetPatchSize(), 2);
     }
 
     String describe(RunSettings run) {

@@ -199,7 +199,8 @@ public record SyntheticFolder(Path path) {
                 }
             }
             Files.writeString(partial.resolve(RUN_FILE), run.toJson());
-            Files.writeString(partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text() + appendix);
+            Files.writeString(
+                    partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text() + appendix);
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
             throw unwritable(e);

@@ -1,6 +1,5 @@
 package org.asyndgan.command.run;
 
-import org.asyndgan.core.generator.GeneratorFile;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.command.run.ManagedWorkers.SEGMENTER;
 
@@ -15,6 +14,7 @@ import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.report.SyntheticFolder;
+import org.asyndgan.core.generator.GeneratorFile;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -202,8 +202,12 @@ public final class LocalRun {
             new ScoreTable(scores).byClass().markdown().lines().forEach(screen::note);
         }
         screen.note("Report: " + folder.report());
-        screen.note("For more cases: ./asyndgan generate --cases 100 --out more --generator " + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME)
-                + folder.local().referenceFolder().map(path -> " --reference " + path).orElse(""));
+        screen.note("For more cases: ./asyndgan generate --cases 100 --out more --generator "
+                + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME)
+                + folder.local()
+                        .referenceFolder()
+                        .map(path -> " --reference " + path)
+                        .orElse(""));
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
         screen.note(synthetic.nnUNet(synthetic.run()));
     }

@@ -1,6 +1,5 @@
 package org.asyndgan.command.run;
 
-import org.asyndgan.command.progress.Screen;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.progress.TrainingWatch;
 import org.asyndgan.command.report.ImageArtifacts;
 import org.asyndgan.command.report.RunReport;
@@ -92,7 +92,8 @@ final class RunRecorder {
 
     /** Shows how many samples the generator has published, once it has started. */
     void showPublishing(Screen screen) {
-        watch.value(GENERATOR, "count").ifPresent(total -> screen.progress("images", count(GENERATOR, "samples"), total.longValue(), ""));
+        watch.value(GENERATOR, "count")
+                .ifPresent(total -> screen.progress("images", count(GENERATOR, "samples"), total.longValue(), ""));
     }
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {

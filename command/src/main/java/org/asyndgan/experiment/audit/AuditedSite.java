@@ -1,21 +1,21 @@
 package org.asyndgan.experiment.audit;
 
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.base.LazyList;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.asyndgan.core.protocol.SharedMask;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -39,17 +39,22 @@ public record AuditedSite(
 
     /** Returns the first held-out samples, cut to patches and quantised to 8 bits like the members. */
     List<TrainingSample> heldOut() {
-        return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> heldOutImages.get(i).cropped(heldOutMask(i).patch()).inEightBits());
+        return new LazyList<>(
+                Math.min(MAX_SAMPLES, heldOutImages.size()),
+                i -> heldOutImages.get(i).cropped(heldOutMask(i).patch()).inEightBits());
     }
 
     private SharedMask heldOutMask(int index) {
         LabelMap labels = heldOutImages.get(index).labels();
-        return new SharedMask(masks.site(), "held-out", labels, SharedMasks.patchOf(run, labels, new Seed(index)), Optional.empty());
+        return new SharedMask(
+                masks.site(), "held-out", labels, SharedMasks.patchOf(run, labels, new Seed(index)), Optional.empty());
     }
 
     /** The whole mask of each shared or held-out patch. */
     Map<LabelMap, SharedMask> masksByPatch() {
-        return Stream.concat(masks.all().stream(), IntStream.range(0, heldOut().size()).mapToObj(this::heldOutMask))
+        return Stream.concat(
+                        masks.all().stream(),
+                        IntStream.range(0, heldOut().size()).mapToObj(this::heldOutMask))
                 .collect(Collectors.toMap(SharedMask::patchLabels, mask -> mask, (first, equal) -> first));
     }
 

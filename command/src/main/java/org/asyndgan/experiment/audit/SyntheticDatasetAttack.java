@@ -1,8 +1,7 @@
 package org.asyndgan.experiment.audit;
 
-import java.util.Map;
-import org.asyndgan.core.protocol.SharedMask;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -13,6 +12,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.GeneratorInput;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
@@ -41,7 +41,7 @@ final class SyntheticDatasetAttack {
         this.site = site;
         this.generator = generator;
         this.painter = painter;
- this.masksByPatch = run.usesReferences() ? site.masksByPatch() : Map.of();
+        this.masksByPatch = run.usesReferences() ? site.masksByPatch() : Map.of();
         this.hasBodies =
                 run.image().body() && site.masks().all().stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));
         this.features = new RandomFeatures(run.channels(), run.classes());

@@ -23,8 +23,8 @@ class RunDiskTest {
 
         // Four sites, one image of three channels a batch, one byte an element each way.
         assertThat(RunDisk.of(run, 4, 0, runs).log()).isEqualTo(1000L * 4 * 3 * 64 * 64 * 2);
- // Ten images give 40 samples with a mask each, in five copies.
- assertThat(RunDisk.of(run, 0, 10, runs).log()).isEqualTo(5 * 40 * 4 * 64 * 64);
+        // Ten images give 40 samples with a mask each, in five copies.
+        assertThat(RunDisk.of(run, 0, 10, runs).log()).isEqualTo(5 * 40 * 4 * 64 * 64);
     }
 
     @Test

@@ -257,7 +257,8 @@ class SyntheticFolderTest {
                 0,
                 MaskComparison.NONE));
 
-        assertThat(card).contains("may still tell that it was used", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
+        assertThat(card)
+                .contains("may still tell that it was used", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
 
     @Test

@@ -2,14 +2,16 @@ package org.asyndgan.command.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import org.asyndgan.imaging.dataset.TrainingSample;
+
 import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Test;
+
 class VolumeComparisonTest {
 
     @Test
@@ -28,10 +30,16 @@ class VolumeComparisonTest {
     void cutsThroughTheLabelsAtTheirTrueProportions() {
         // Slices are two pixels apart. The label is at row 1, column 5 of the last slice.
         RunSettings run = TestSamples.VOLUMES.with("image.sliceSpacing", 5.0);
-        List<TrainingSample> volume = new LazyList<>(4, z -> new TrainingSample(FloatTensor.zeros(2, 8, 8), LabelMap.generate(8, 8, 3, p -> z == 3 && p == 13 ? 1 : 0)));
+        List<TrainingSample> volume = new LazyList<>(
+                4,
+                z -> new TrainingSample(
+                        FloatTensor.zeros(2, 8, 8), LabelMap.generate(8, 8, 3, p -> z == 3 && p == 13 ? 1 : 0)));
 
         assertThat(new VolumeComparison(run, List.of(volume), List.of(volume)).planes(volume))
-                .map(plane -> IntStream.range(0, 64).filter(p -> plane.labels().at(p) > 0).boxed().toList())
+                .map(plane -> IntStream.range(0, 64)
+                        .filter(p -> plane.labels().at(p) > 0)
+                        .boxed()
+                        .toList())
                 .containsExactly(List.of(13), List.of(5, 13), List.of(1, 9));
     }
 }

@@ -1,6 +1,5 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.core.checkpoint.NetworkFile;
 import static org.asyndgan.core.checkpoint.Snapshot.AVERAGE;
 import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
 import static org.asyndgan.nn.architecture.GeneratorArchitecture.IMAGE;
@@ -22,6 +21,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;

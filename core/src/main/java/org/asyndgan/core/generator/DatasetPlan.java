@@ -44,11 +44,17 @@ public final class DatasetPlan {
             List<CaseMask> volumes = run.asksForVolumes() ? library.volumes(site) : List.of();
             real.put(site, volumes.stream().anyMatch(volume -> volume.depth() > 1) ? volumes : List.of());
         }
-        this.hasVolumes = !real.isEmpty() && (real.values().stream().noneMatch(List::isEmpty) || real.get(lender()).size() >= MIN_LENT_VOLUMES);
-        List<SiteId> unordered = real.keySet().stream().filter(site -> real.get(site).isEmpty()).toList();
+        this.hasVolumes = !real.isEmpty()
+                && (real.values().stream().noneMatch(List::isEmpty)
+                        || real.get(lender()).size() >= MIN_LENT_VOLUMES);
+        List<SiteId> unordered =
+                real.keySet().stream().filter(site -> real.get(site).isEmpty()).toList();
         if (run.asksForVolumes() && !unordered.isEmpty()) {
             warnings.add("Warning: the sites " + unordered + " shared no slice order, so "
-                    + (hasVolumes ? "their cases have the shapes of " + lender() : "the data set has unrelated slices instead of volumes") + ".");
+                    + (hasVolumes
+                            ? "their cases have the shapes of " + lender()
+                            : "the data set has unrelated slices instead of volumes")
+                    + ".");
         }
         if (!hasVolumes) {
             real.replaceAll((site, none) -> library.singles(site));
@@ -204,7 +210,9 @@ public final class DatasetPlan {
         double casesSoFar = 0;
         for (SiteId site : shares.keySet()) {
             long start = Math.round(casesSoFar);
-            casesSoFar += shares.get(site) * samples / (hasVolumes ? meanDepth(real.get(site).isEmpty() ? lender() : site) : 1);
+            casesSoFar += shares.get(site)
+                    * samples
+                    / (hasVolumes ? meanDepth(real.get(site).isEmpty() ? lender() : site) : 1);
             quotas.put(site, (int) Math.max(hasVolumes ? 1 : 0, Math.round(casesSoFar) - start));
         }
         return quotas;

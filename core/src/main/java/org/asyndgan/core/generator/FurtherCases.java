@@ -1,20 +1,21 @@
 package org.asyndgan.core.generator;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.image.LabelMap;
-import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.Seed;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
-import java.util.List;
-import org.asyndgan.imaging.image.BinaryImage;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskModel;
-import java.util.Optional;
+
 /**
  * Chooses the masks and styles of cases that are generated after a run.
  *
@@ -59,14 +60,16 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     private List<Integer> examples(Predicate<CaseMask> isAccepted) {
         boolean needsBody = style.filter(Style::hasBodies).isPresent();
         return IntStream.of(seed.at("order").permutation(file.examples().size()))
-                .filter(i -> !needsBody || file.style(file.examples().get(i).style().slug()).hasBodies())
+                .filter(i -> !needsBody
+                        || file.style(file.examples().get(i).style().slug()).hasBodies())
                 .filter(i -> isAccepted.test(file.masks().get(i)))
                 .boxed()
                 .toList();
     }
 
     private Style styleOf(int example) {
-        return style.orElseGet(() -> file.style(file.examples().get(example).style().slug()));
+        return style.orElseGet(
+                () -> file.style(file.examples().get(example).style().slug()));
     }
 
     /**
@@ -81,15 +84,25 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         if (!chosen.hasBodies()) {
             return new Case(file.run().image().body() ? labels.map(BodyMask::withheld) : labels, chosen);
         }
-        List<CaseMask> candidates = IntStream.of(order).mapToObj(file.masks()::get).filter(mask -> mask.contains(BodyMask.BODY)).limit(SEARCHED_BODIES).toList();
-        CaseMask body = bodyAround(labels, candidates).orElseThrow(() -> new CodedException(
-                ErrorCode.MASK_MISFIT,
-                "The labels of " + source + " lie outside the bodies that the generator knows. Give the mask the"
-                        + " orientation and field of view of the sites' scans."));
-        return new Case(CaseMask.generate(labels.depth(), z -> {
-            LabelMap outline = body.slice(z);
-            return BodyMask.added(labels.slice(z), new BinaryImage(outline.height(), outline.width(), p -> outline.at(p) > 0));
-        }), chosen);
+        List<CaseMask> candidates = IntStream.of(order)
+                .mapToObj(file.masks()::get)
+                .filter(mask -> mask.contains(BodyMask.BODY))
+                .limit(SEARCHED_BODIES)
+                .toList();
+        CaseMask body = bodyAround(labels, candidates)
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.MASK_MISFIT,
+                        "The labels of " + source
+                                + " lie outside the bodies that the generator knows. Give the mask the"
+                                + " orientation and field of view of the sites' scans."));
+        return new Case(
+                CaseMask.generate(labels.depth(), z -> {
+                    LabelMap outline = body.slice(z);
+                    return BodyMask.added(
+                            labels.slice(z),
+                            new BinaryImage(outline.height(), outline.width(), p -> outline.at(p) > 0));
+                }),
+                chosen);
     }
 
     private static Optional<CaseMask> bodyAround(CaseMask labels, List<CaseMask> candidates) {
@@ -109,7 +122,8 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     /** Cuts a volume to this depth, or repeats its first and last slices. */
     private static CaseMask centred(CaseMask mask, int depth) {
         int first = (mask.depth() - depth) / 2;
-        return new CaseMask(new LazyList<>(depth, z -> mask.packed().get(Math.max(0, Math.min(mask.depth() - 1, first + z)))));
+        return new CaseMask(
+                new LazyList<>(depth, z -> mask.packed().get(Math.max(0, Math.min(mask.depth() - 1, first + z)))));
     }
 
     private static double coverage(CaseMask labels, CaseMask body) {

@@ -1,30 +1,31 @@
 package org.asyndgan.core.generator;
 
 import java.io.IOException;
-import org.asyndgan.core.checkpoint.StateJson;
-import org.asyndgan.base.LazyList;
-import org.asyndgan.core.protocol.GeneratorVersion;
-import org.asyndgan.core.checkpoint.SnapshotException;
-import org.asyndgan.core.protocol.PrivacyStatement;
 import java.nio.file.Path;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.core.protocol.SiteShare;
-import org.asyndgan.core.protocol.WeightsOrigin;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.base.FileErrors;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.image.CaseMask;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.asyndgan.core.checkpoint.NetworkFile;
-import org.asyndgan.core.protocol.SampleOrigin;
 import java.util.TreeMap;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.core.checkpoint.NetworkFile;
+import org.asyndgan.core.checkpoint.SnapshotException;
+import org.asyndgan.core.checkpoint.StateJson;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
-import java.util.ArrayList;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.mask.MaskComparison;
+
 /**
  * Everything that is needed to generate cases after a run, as one safetensors file. It contains no real mask, but the
  * names and class statistics of the sites that were in the data set.
@@ -34,7 +35,12 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * @param examples new masks, from which further ones are built
  */
 public record GeneratorFile(
-        RunSettings run, NetworkFile weights, GeneratorVersion version, SampleOrigin origin, List<Style> styles, List<Example> examples) {
+        RunSettings run,
+        NetworkFile weights,
+        GeneratorVersion version,
+        SampleOrigin origin,
+        List<Style> styles,
+        List<Example> examples) {
 
     /** The file's name in the generator's state folder. */
     public static final String NAME = "generator.safetensors";
@@ -59,7 +65,13 @@ public record GeneratorFile(
             if (examples.isEmpty() || file.origin().equals(WeightsOrigin.UNKNOWN)) {
                 throw new IOException("it is incomplete, or its weights do not match their checksum");
             }
-            return new GeneratorFile(RunSettings.fromJson(contents.run()), file, contents.version(), contents.toOrigin(), contents.styles(), examples);
+            return new GeneratorFile(
+                    RunSettings.fromJson(contents.run()),
+                    file,
+                    contents.version(),
+                    contents.toOrigin(),
+                    contents.styles(),
+                    examples);
         } catch (IOException | IllegalArgumentException | SnapshotException e) {
             throw new CodedException(
                     ErrorCode.GENERATOR_FILE_UNUSABLE,
@@ -72,9 +84,19 @@ public record GeneratorFile(
     /** Writes the file atomically, or fails with ADG-715. */
     public void writeTo(Path path) {
         Map<String, String> metadata = new TreeMap<>(weights.metadata());
-        metadata.put(CONTENTS, StateJson.write(new Contents(
-                run.toJson(), version, styles, origin.seed(), origin.shares(), origin.sitesWithoutAlarm(), origin.sitesWithAlarm(),
-                origin.privacy().orElse(null), origin.initialWeights().orElse(null), origin.withdrawals())));
+        metadata.put(
+                CONTENTS,
+                StateJson.write(new Contents(
+                        run.toJson(),
+                        version,
+                        styles,
+                        origin.seed(),
+                        origin.shares(),
+                        origin.sitesWithoutAlarm(),
+                        origin.sitesWithAlarm(),
+                        origin.privacy().orElse(null),
+                        origin.initialWeights().orElse(null),
+                        origin.withdrawals())));
         for (int i = 0; i < examples.size(); i++) {
             metadata.put(EXAMPLE + i, StateJson.write(examples.get(i)));
         }
@@ -83,7 +105,8 @@ public record GeneratorFile(
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.GENERATOR_FILE_UNUSABLE,
-                    path + " cannot be written: " + FileErrors.reason(e) + ". Free up space, and restart the generator.",
+                    path + " cannot be written: " + FileErrors.reason(e)
+                            + ". Free up space, and restart the generator.",
                     e);
         }
     }
@@ -91,28 +114,49 @@ public record GeneratorFile(
     /** The masks of the examples, with the run's classes. */
     public List<CaseMask> masks() {
         int side = run.image().size();
-        return new LazyList<>(examples.size(), i -> new CaseMask(examples.get(i).slices().stream()
-                .map(runs -> new PackedLabels(side, side, run.classes(), runs))
-                .toList()));
+        return new LazyList<>(
+                examples.size(),
+                i -> new CaseMask(examples.get(i).slices().stream()
+                        .map(runs -> new PackedLabels(side, side, run.classes(), runs))
+                        .toList()));
     }
 
     /** Returns a site's style; throws {@link IllegalArgumentException} if the generator has none of that name. */
     public Style style(String site) {
-        return styles.stream().filter(style -> style.site().slug().equals(site)).findAny()
-                .orElseThrow(() -> new IllegalArgumentException("The generator has no style " + site + "; choose one of "
-                        + styles.stream().map(Style::site).toList()));
+        return styles.stream()
+                .filter(style -> style.site().slug().equals(site))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("The generator has no style " + site
+                        + "; choose one of " + styles.stream().map(Style::site).toList()));
     }
 
     /** A new mask as {@link PackedLabels}, and the style that the data set gave it. */
     public record Example(SiteId style, List<byte[]> slices) {}
 
     /** The JSON part of the file. */
-    record Contents(String run, GeneratorVersion version, List<Style> styles, long seed, List<SiteShare> shares, int sitesWithoutAlarm, int sitesWithAlarm,
-            PrivacyStatement privacyOrNull, WeightsOrigin initialWeightsOrNull, List<Withdrawal> withdrawals) {
+    record Contents(
+            String run,
+            GeneratorVersion version,
+            List<Style> styles,
+            long seed,
+            List<SiteShare> shares,
+            int sitesWithoutAlarm,
+            int sitesWithAlarm,
+            PrivacyStatement privacyOrNull,
+            WeightsOrigin initialWeightsOrNull,
+            List<Withdrawal> withdrawals) {
 
         SampleOrigin toOrigin() {
-            return new SampleOrigin(seed, shares, sitesWithoutAlarm, sitesWithAlarm, Optional.ofNullable(privacyOrNull),
-                    Optional.ofNullable(initialWeightsOrNull), withdrawals, 0, MaskComparison.NONE);
+            return new SampleOrigin(
+                    seed,
+                    shares,
+                    sitesWithoutAlarm,
+                    sitesWithAlarm,
+                    Optional.ofNullable(privacyOrNull),
+                    Optional.ofNullable(initialWeightsOrNull),
+                    withdrawals,
+                    0,
+                    MaskComparison.NONE);
         }
     }
 }

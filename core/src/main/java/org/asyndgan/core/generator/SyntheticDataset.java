@@ -1,11 +1,10 @@
 package org.asyndgan.core.generator;
 
-import java.util.stream.Stream;
-import org.asyndgan.imaging.image.PackedLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -17,6 +16,7 @@ import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.PackedLabels;
 
 /** Generates the synthetic data set from the masks and styles of the learnt sites. It depends only on the generator's state. */
 final class SyntheticDataset {
@@ -68,7 +68,8 @@ final class SyntheticDataset {
 
     /** Describes where the masks differ much from the real ones. */
     List<String> warnings() {
-        return Stream.concat(plan.warnings().stream(), origin.masks().warnings(run::className).stream()).toList();
+        return Stream.concat(plan.warnings().stream(), origin.masks().warnings(run::className).stream())
+                .toList();
     }
 
     /** Returns the generator that made this data set, with new masks even if the data set has real ones. */
@@ -78,9 +79,15 @@ final class SyntheticDataset {
         long bytes = 0;
         for (int index : new Seed(run.seed()).at("examples").permutation(masks.size())) {
             if (bytes < MAX_EXAMPLE_BYTES && examples.size() < MAX_EXAMPLES) {
-                var example = new GeneratorFile.Example(plan.style(index), masks.get(index).packed().stream().map(PackedLabels::toArray).toList());
+                var example = new GeneratorFile.Example(
+                        plan.style(index),
+                        masks.get(index).packed().stream()
+                                .map(PackedLabels::toArray)
+                                .toList());
                 examples.add(example);
-                bytes += example.slices().stream().mapToLong(slice -> slice.length + 4).sum();
+                bytes += example.slices().stream()
+                        .mapToLong(slice -> slice.length + 4)
+                        .sum();
             }
         }
         return new GeneratorFile(
@@ -88,7 +95,9 @@ final class SyntheticDataset {
                 generator.averagedWeights(),
                 generator.version(),
                 origin,
-                generator.state().learnt(run.weighting()).keySet().stream().map(generator::style).toList(),
+                generator.state().learnt(run.weighting()).keySet().stream()
+                        .map(generator::style)
+                        .toList(),
                 examples);
     }
 

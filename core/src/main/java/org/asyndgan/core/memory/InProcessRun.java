@@ -1,6 +1,5 @@
 package org.asyndgan.core.memory;
 
-import org.asyndgan.core.generator.GeneratorFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorFile;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.ExchangedBytes;

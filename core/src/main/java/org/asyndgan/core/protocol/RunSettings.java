@@ -1,6 +1,5 @@
 package org.asyndgan.core.protocol;
 
-import org.asyndgan.nn.backend.MemoryEstimate;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -28,6 +27,7 @@ import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.LearningRate;
 
 /**
@@ -202,9 +202,14 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
-    /** The side of what the networks train on. The paper's generator normalises over its input, so it needs whole images. */
+    /** The side of what the GAN trains on. The paper's generator normalises over its input, so it needs whole images. */
     public int patchSize() {
         return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
+    }
+
+    /** The side of what the U-Nets train on. They must recognise organs, and so need more context than the GAN. */
+    public int uNetPatchSize() {
+        return Math.min(image.size(), 2 * patchSize());
     }
 
     /** Whether the sites are asked which slices form a volume, so that synthetic cases can be volumes. */
@@ -336,7 +341,7 @@ public record RunSettings(
     /** The images and masks that the networks see. */
     public record ImageSettings(
             @Help("Width and height of the masks and of the synthetic images, in pixels") int size,
-            @Help("Larger images are trained on in patches of this side, except with the TRANSPOSED generator")
+            @Help("Side of the GAN's training patches, and half that of the U-Nets'; TRANSPOSED uses whole images")
                     int patch,
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
                     List<String> channels,

@@ -87,11 +87,11 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
     private List<TrainingSample> tiles(List<TrainingSample> images) {
-        if (run.patchSize() == run.image().size()) {
+        if (run.uNetPatchSize() == run.image().size()) {
             return List.copyOf(images);
         }
         Map<Boolean, List<TrainingSample>> byForeground = images.stream()
-                .flatMap(image -> image.tiles(run.patchSize()).stream())
+                .flatMap(image -> image.tiles(run.uNetPatchSize()).stream())
                 .collect(Collectors.partitioningBy(TrainingSample::hasForeground));
         return byForeground.values().stream()
                 .flatMap(tiles -> EvenlySpaced.of(tiles, images.size()).stream())
@@ -100,7 +100,7 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** The memory needed for training, excluding the samples. */
     public static MemoryEstimate memory(RunSettings run) {
-        int side = run.patchSize();
+        int side = run.uNetPatchSize();
         return run.uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
@@ -172,7 +172,7 @@ public final class SegmentationTraining implements AutoCloseable {
         SplittableRandom random = seed.at("augment").at(position).random();
         int index = order[(int) (position % samples.size())];
         // As in nnU-Net, a third of the samples show foreground, however rare it is.
-        boolean hasPatches = run.patchSize() < run.image().size();
+        boolean hasPatches = run.uNetPatchSize() < run.image().size();
         if (position % 3 == 0
                 && withForeground.length > 0
                 && (hasPatches || 3L * withForeground.length < samples.size())) {
@@ -180,7 +180,8 @@ public final class SegmentationTraining implements AutoCloseable {
         }
         TrainingSample sample = samples.get(index);
         if (hasPatches) {
-            sample = sample.cropped(Crop.around(sample.labels(), position % 3 == 0 ? 1 : 0, run.patchSize(), random));
+            sample = sample.cropped(
+                    Crop.around(sample.labels(), position % 3 == 0 ? 1 : 0, run.uNetPatchSize(), random));
         }
         Dihedral symmetry = run.image().symmetry().sample(random);
         return augmentation.of(new TrainingSample(symmetry.of(sample.image()), symmetry.of(sample.labels())), random);
@@ -268,8 +269,8 @@ public final class SegmentationTraining implements AutoCloseable {
     /** The most likely class of every pixel, averaged over the flips of the run's symmetry. */
     public List<LabelMap> predict(List<FloatTensor> images) {
         var prediction = new AveragedPrediction(network, run.image().symmetry().flips());
-        if (run.patchSize() < images.get(0).dim(1)) {
-            var tiled = new TiledPrediction(prediction, run.patchSize());
+        if (run.uNetPatchSize() < images.get(0).dim(1)) {
+            var tiled = new TiledPrediction(prediction, run.uNetPatchSize());
             return images.stream().map(tiled::of).map(LabelMap::mostLikely).toList();
         }
         int size = run.segmentation().batchSize();

@@ -27,7 +27,7 @@ public final class Segmenter {
         this.settings = run.dataset();
         this.classes = run.image().labels().size();
         var averaged = new AveragedPrediction(network, run.image().symmetry().flips());
-        this.prediction = new TiledPrediction(averaged, run.patchSize());
+        this.prediction = new TiledPrediction(averaged, run.uNetPatchSize());
     }
 
     /**

@@ -1,33 +1,37 @@
 package org.asyndgan.core.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.asyndgan.base.LazyList;
-import java.util.Map;
-import org.asyndgan.imaging.image.LabelMap;
+
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.core.protocol.SharedMask;
+import java.util.Map;
 import java.util.Optional;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SlicePosition;
 import java.util.stream.Collectors;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SlicePosition;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Test;
+
 class DatasetPlanTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId NORTH = new SiteId("north");
     private static final LabelMap MASK = LabelMap.generate(4, 4, 2, p -> p % 2);
-    private static final RunSettings RUN = RunSettings.DEFAULT.with(
-            Map.of("image.plane", "AXIAL", "image.spacing", 1.0, "image.sliceSpacing", 2.0, "generator.realMasks", true));
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.plane", "AXIAL", "image.spacing", 1.0, "image.sliceSpacing", 2.0, "generator.realMasks", true));
 
     @Test
     void givesEachSiteItsShareOfSlicesWhateverItsDepthAndSpacing() {
-        DatasetPlan plan = DatasetPlan.of(RUN, Map.of(MERCY, volumes(MERCY, 2, 50, 4), NORTH, volumes(NORTH, 50, 2, 2)));
+        DatasetPlan plan =
+                DatasetPlan.of(RUN, Map.of(MERCY, volumes(MERCY, 2, 50, 4), NORTH, volumes(NORTH, 50, 2, 2)));
 
         // Each site has 100 masks, so 400 slices.
-        assertThat(plan.masks().stream().collect(Collectors.groupingBy(CaseMask::depth, Collectors.counting()))).isEqualTo(Map.of(100, 4L, 2, 200L));
+        assertThat(plan.masks().stream().collect(Collectors.groupingBy(CaseMask::depth, Collectors.counting())))
+                .isEqualTo(Map.of(100, 4L, 2, 200L));
         assertThat(plan.warnings()).isEmpty();
     }
 
@@ -40,6 +44,13 @@ class DatasetPlanTest {
     }
 
     private static List<SharedMask> volumes(SiteId site, int count, int depth, double spacing) {
-        return new LazyList<>(count * depth, i -> new SharedMask(site, "m" + i, MASK, new Crop(0, 0, 4), Optional.of(new SlicePosition(i / depth, i % depth, spacing))));
+        return new LazyList<>(
+                count * depth,
+                i -> new SharedMask(
+                        site,
+                        "m" + i,
+                        MASK,
+                        new Crop(0, 0, 4),
+                        Optional.of(new SlicePosition(i / depth, i % depth, spacing))));
     }
 }

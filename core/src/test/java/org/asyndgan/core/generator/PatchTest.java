@@ -1,20 +1,22 @@
 package org.asyndgan.core.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.base.FloatTensor;
-import java.util.Random;
-import org.asyndgan.core.protocol.SharedMask;
+
 import java.util.Collections;
-import org.junit.jupiter.api.Test;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.MaskUse;
-import java.util.stream.IntStream;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Test;
+
 class PatchTest {
 
     private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of("image.size", 40, "image.patch", 16));
@@ -24,7 +26,8 @@ class PatchTest {
         Random random = new Random(1);
         LabelMap labels = LabelMap.generate(40, 40, 2, p -> random.nextInt(2));
         var sample = new TrainingSample(FloatTensor.generate(p -> 2 * labels.at(p) - 1, 1, 40, 40), labels);
-        SharedMasks site = SharedMasks.of(RUN, SiteDataset.of("mercy", RUN.dataset(), Collections.nCopies(8, sample)), new byte[16]);
+        SharedMasks site = SharedMasks.of(
+                RUN, SiteDataset.of("mercy", RUN.dataset(), Collections.nCopies(8, sample)), new byte[16]);
         MaskLibrary centre = new MaskLibrary(RUN);
         IntStream.range(0, 8).forEach(i -> centre.add(site.all().get(i), i));
         centre.freeze(site.site(), 8);
@@ -33,7 +36,8 @@ class PatchTest {
             MaskUse use = new MaskUse(site.ids().get(i), i);
             LabelMap patch = centre.patch(site.site(), use, whole -> whole);
             assertThat(patch).isEqualTo(site.labels(use));
-            assertThat(site.sample(use)).isEqualTo(new TrainingSample(FloatTensor.generate(p -> 2 * patch.at(p) - 1, 1, 16, 16), patch));
+            assertThat(site.sample(use))
+                    .isEqualTo(new TrainingSample(FloatTensor.generate(p -> 2 * patch.at(p) - 1, 1, 16, 16), patch));
         }
         assertThat(site.all().stream().map(SharedMask::patch).distinct()).hasSizeGreaterThan(3);
     }
@@ -42,7 +46,9 @@ class PatchTest {
     void aThirdOfThePatchesShowATinyLesion() {
         LabelMap mask = LabelMap.generate(256, 256, 2, p -> p == 9000 ? 1 : 0);
 
-        int showing = IntStream.range(0, 150).map(i -> SharedMasks.patchOf(RUN, mask, new Seed(i)).of(mask).histogram()[1]).sum();
+        int showing = IntStream.range(0, 150)
+                .map(i -> SharedMasks.patchOf(RUN, mask, new Seed(i)).of(mask).histogram()[1])
+                .sum();
 
         assertThat(showing).isBetween(35, 65);
     }

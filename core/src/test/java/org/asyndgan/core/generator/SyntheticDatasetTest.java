@@ -235,7 +235,8 @@ class SyntheticDatasetTest {
     /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
     @Test
     void publishesByDefaultNoRealMaskAndNoPartOfARevokedSite() {
-        RunSettings run = LinearNetwork.RUN.with(Map.of("image.size", 16, "image.labels", List.of(0, 1, 2), "generator.siteCode", 0, "generator.samples", 50));
+        RunSettings run = LinearNetwork.RUN.with(Map.of(
+                "image.size", 16, "image.labels", List.of(0, 1, 2), "generator.siteCode", 0, "generator.samples", 50));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
         var generator =
                 new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
@@ -282,7 +283,8 @@ class SyntheticDatasetTest {
         assertThat(dataset.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("Warning: in the new masks, class " + run.classTable().name(1) + " is lost");
+                .startsWith(
+                        "Warning: in the new masks, class " + run.classTable().name(1) + " is lost");
     }
 
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {

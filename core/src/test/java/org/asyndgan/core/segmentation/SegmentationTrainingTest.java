@@ -69,6 +69,27 @@ class SegmentationTrainingTest {
     }
 
     @Test
+    void trainsOnPatchesOfWhichAThirdShowATinyLesionAndPredictsWholeImages() {
+        List<FloatTensor> shown = new ArrayList<>();
+        var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
+                .forEach(row -> shown.add(input.row(row))));
+        RunSettings run = RUN.with(Map.of("image.size", 256, "image.patch", 16, "segmentation.steps", 15));
+        var training = new SegmentationTraining(run, List.of(), network, Momentum::new);
+        LabelMap mask = LabelMap.generate(256, 256, 2, p -> p == 9000 ? 1 : 0);
+        FloatTensor image = mask.oneHot().rows(1, 2);
+        training.learnFrom(List.of(new TrainingSample(image, mask)));
+
+        finish(training);
+
+        assertThat(shown)
+                .hasSize(60)
+                .allMatch(patch -> patch.size() == 32 * 32)
+                .filteredOn(patch -> patch.norm() > 0)
+                .hasSizeBetween(20, 24);
+        assertThat(training.predict(List.of(image))).containsExactly(mask);
+    }
+
+    @Test
     void endsWithTheLastWeightsWithoutValidationPairs() {
         SegmentationTraining training = misled(RUN, List.of());
 

@@ -254,7 +254,7 @@ final class DryRun {
         return "Each mask includes a BODY MASK, derived from the image's pixels: "
                 + (run.dataset().hasVolumes()
                         ? "the patient's outline in that slice. With or without the slice order, the centre can stack them into a surface,"
- + " and the surface of a head is A FACE."
+                                + " and the surface of a head is A FACE."
                         : "the shape of the large bright areas of the picture, whether or not they are a body.")
                 + " It can show a face, or burned-in text that is large or touches the body, so look at the masks."
                 + " --withhold-body keeps body masks at the site.\n"

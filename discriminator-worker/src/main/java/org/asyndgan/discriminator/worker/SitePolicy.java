@@ -95,7 +95,8 @@ final class SitePolicy {
         int patch = run.patchSize();
         Rule patches = rules.get("image.patch");
         if (patch > run.image().patch() && patches != null && !patches.allows().test(patch)) {
-            violations.add("its generator trains on whole images of size " + patch + ", but image.patch must be " + patches.allowed());
+            violations.add("its generator trains on whole images of size " + patch + ", but image.patch must be "
+                    + patches.allowed());
         }
         if (flagged.isEmpty()) {
             violations.add("the site's run flags contradict its other settings");

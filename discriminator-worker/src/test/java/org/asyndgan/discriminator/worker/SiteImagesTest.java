@@ -205,7 +205,12 @@ class SiteImagesTest {
     }
 
     private SharedMasks withheld(RunSettings run) {
-        return SiteImages.read(properties(true), folder.resolve("state"), run, 0)
+        return SiteImages.read(
+                        properties(true),
+                        folder.resolve("state"),
+                        SiteImages.cache(folder.resolve("state"), "test"),
+                        run,
+                        0)
                 .shared(properties(true), new byte[16]);
     }
 

@@ -31,8 +31,8 @@ class SitePolicyTest {
         "loss, CROSS_ENTROPY, HINGE",
         "image.size, 32, 24",
         "image.size, 512, 520",
-"image.patch, 32, 24",
-"image.patch, 256, 264",
+        "image.patch, 32, 24",
+        "image.patch, 256, 264",
         "image.views, 32, 33"
     })
     void declinesASettingBeyondItsDefaultRuleUnlessItIsAllowed(String path, String inside, String outside) {

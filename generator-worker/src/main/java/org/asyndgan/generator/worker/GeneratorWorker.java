@@ -1,6 +1,5 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.core.generator.GeneratorFile;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorFile;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.generator.References;

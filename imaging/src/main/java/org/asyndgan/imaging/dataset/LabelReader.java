@@ -44,9 +44,7 @@ public final class LabelReader {
 
     static LabelReader of(List<Path> files, LabelMapping mapping) {
         Optional<Reference> longest = Optional.empty();
-        List<Path> labels = files.stream()
-                .filter(SiteFolder::isImage)
-                .toList();
+        List<Path> labels = files.stream().filter(SiteFolder::isImage).toList();
         boolean hasRgb = false;
         for (Path label : labels) {
             ImageHeader header = ImageDecoder.header(label);

@@ -1,21 +1,22 @@
 package org.asyndgan.imaging.dataset;
 
-import java.util.stream.IntStream;
-import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.Resize;
 import java.nio.file.Path;
-import org.asyndgan.imaging.image.Frame;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.volume.Listing;
-import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.volume.Slices;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.file.ImageDecoder;
-import java.util.HashMap;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.Slices;
+
 /** A folder of label files without images, which are read at the scale of a run. */
 public final class MaskFolder {
 
@@ -28,7 +29,9 @@ public final class MaskFolder {
 
     /** Lists the files; fails with ADG-201 if the folder cannot be read, or ADG-716 if it has no masks. */
     public MaskFolder(Path folder, LabelMapping mapping) {
-        this.files = Listing.all(folder).stream().filter(entry -> ScanFiles.baseName(entry).isPresent()).toList();
+        this.files = Listing.all(folder).stream()
+                .filter(entry -> ScanFiles.baseName(entry).isPresent())
+                .toList();
         if (files.isEmpty()) {
             throw misfit(folder, "contains no masks. Add label files as " + ScanFiles.FORMATS);
         }
@@ -54,12 +57,16 @@ public final class MaskFolder {
         }
         if (!run.hasVolumes()) {
             LabelMap labels = classes.read(pictures.numbers(ImageDecoder.read(file), file), file.toString());
-            return fitted(file, labels, List.of(labels), run.scaled(labels.height(), labels.width(), 1, 1), run.imageSize());
+            return fitted(
+                    file, labels, List.of(labels), run.scaled(labels.height(), labels.width(), 1, 1), run.imageSize());
         }
         Slices grid = Slices.read(List.of(file), Optional.of(run.plane()));
         double ratio = sliceSpacing > 0 && grid.count() > 1 ? grid.sliceSpacing() / sliceSpacing : 1;
         if (Math.max(ratio, 1 / ratio) > Resize.MAX_STRETCH) {
-            throw misfit(file, "has slices " + grid.sliceSpacing() + " mm apart, but the generator's are " + sliceSpacing + ". Correct its spacing");
+            throw misfit(
+                    file,
+                    "has slices " + grid.sliceSpacing() + " mm apart, but the generator's are " + sliceSpacing
+                            + ". Correct its spacing");
         }
         Map<String, Integer> segments = new HashMap<>();
         classes.names().forEach((value, name) -> segments.put(name, value));
@@ -75,13 +82,14 @@ public final class MaskFolder {
 
     private static CaseMask fitted(Path file, LabelMap original, List<LabelMap> slices, Resize size, int side) {
         int longer = Math.max(size.height(), size.width());
-        String sizes = "is " + size.width() + " x " + size.height() + " pixels at the generator's scale, whose images are " + side + " x " + side;
+        String sizes = "is " + size.width() + " x " + size.height()
+                + " pixels at the generator's scale, whose images are " + side + " x " + side;
         if (Math.max(longer, side) > (long) MAX_RATIO * Math.min(longer, side)) {
             throw misfit(file, sizes + ". Correct its spacing, or give it the field of view of the sites' images");
         }
         CaseMask mask = CaseMask.generate(slices.size(), z -> {
             LabelMap whole = new Frame(size.height(), size.width(), side).around(size.of(slices.get(z)));
-            LabelMap middle = Crop.centred(whole, side).of(whole);
+            LabelMap middle = Crop.centred(whole.height(), whole.width(), side).of(whole);
             if (middle.size() - middle.histogram()[0] < whole.size() - whole.histogram()[0]) {
                 throw misfit(file, sizes + ", and has labels outside that square. Crop it around them");
             }

@@ -315,8 +315,7 @@ public final class SiteDataset {
     }
 
     private Crop centre(WorkingCase image) {
-        int side = settings.imageSize();
-        return new Crop((image.height() - side) / 2, (image.width() - side) / 2, side);
+        return Crop.centred(image.height(), image.width(), settings.imageSize());
     }
 
     /** Returns only the labels of {@link #sample}, for the same index and seed. */

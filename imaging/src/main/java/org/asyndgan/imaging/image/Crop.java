@@ -22,9 +22,9 @@ public record Crop(int top, int left, int side) {
         }
     }
 
-    /** The middle of a mask. */
-    public static Crop centred(LabelMap labels, int side) {
-        return new Crop((labels.height() - side) / 2, (labels.width() - side) / 2, side);
+    /** The middle of an image. */
+    public static Crop centred(int height, int width, int side) {
+        return new Crop((height - side) / 2, (width - side) / 2, side);
     }
 
     /** A uniformly random crop. */

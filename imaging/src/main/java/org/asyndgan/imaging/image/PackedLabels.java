@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.image;
 
-import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /**

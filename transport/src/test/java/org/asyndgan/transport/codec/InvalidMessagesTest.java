@@ -1,6 +1,5 @@
 package org.asyndgan.transport.codec;
 
-import org.asyndgan.schemas.SliceField;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
@@ -30,6 +29,7 @@ import org.asyndgan.schemas.RejectionKind;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
 import org.asyndgan.schemas.ShareField;
+import org.asyndgan.schemas.SliceField;
 import org.asyndgan.schemas.TensorField;
 import org.asyndgan.schemas.VersionField;
 import org.asyndgan.transport.Decoded;

@@ -1,6 +1,5 @@
 package org.asyndgan.transport.codec;
 
-import org.asyndgan.core.protocol.SlicePosition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -42,6 +41,7 @@ import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SiteShare;
+import org.asyndgan.core.protocol.SlicePosition;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
@@ -97,7 +97,9 @@ class RoundTripIT {
         SharedMask mask = new SharedMask(MERCY, id, labels);
 
         assertSound(topics.masks(MERCY), mask);
-        assertSound(topics.masks(MERCY), new SharedMask(MERCY, id, labels, mask.patch(), Optional.of(new SlicePosition(-9, 4, 2.5))));
+        assertSound(
+                topics.masks(MERCY),
+                new SharedMask(MERCY, id, labels, mask.patch(), Optional.of(new SlicePosition(-9, 4, 2.5))));
     }
 
     @Property(tries = 10)
@@ -288,7 +290,7 @@ class RoundTripIT {
                         id,
                         count - 1,
                         count,
- count / 2,
+                        count / 2,
                         labels,
                         EightBit.rounded(labels.oneHot()),
                         new SampleOrigin(
@@ -302,7 +304,10 @@ class RoundTripIT {
                                         : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))),
                                 List.of(new Withdrawal(version.step(), count % 2 == 0)),
                                 count / 5,
-                                new MaskComparison(List.of(new MaskComparison.Row(1, new MaskComparison.Summary(1, 90, 0.1, 0.2, 0.3, 0.4), new MaskComparison.Summary(0.9, 80, 0.5, 0.6, 0.7, 0.8)))))));
+                                new MaskComparison(List.of(new MaskComparison.Row(
+                                        1,
+                                        new MaskComparison.Summary(1, 90, 0.1, 0.2, 0.3, 0.4),
+                                        new MaskComparison.Summary(0.9, 80, 0.5, 0.6, 0.7, 0.8)))))));
     }
 
     @Provide
