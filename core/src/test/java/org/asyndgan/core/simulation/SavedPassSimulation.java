@@ -60,8 +60,8 @@ class SavedPassSimulation {
         int batches = simulated.log.journal().all().stream()
                 .mapToInt(record -> record.batches().size())
                 .sum();
-        // Previews of three sites at the steps 1, 10 and 20.
-        assertThat(passes).isEqualTo(batches + 9);
+        // Two previews for each of three sites at the steps 1, 10 and 20.
+        assertThat(passes).isEqualTo(batches + 18);
     }
 
     @Test

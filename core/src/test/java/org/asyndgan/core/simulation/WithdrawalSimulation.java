@@ -37,7 +37,8 @@ class WithdrawalSimulation {
     private static final long STEPS = 200;
     private static final Site MERCY = Site.of("mercy", 20, 0.1);
     private static final List<Site> SITES = List.of(MERCY, Site.of("st-mary", 10, 0.1), Site.of("trinity", 10, 0.1));
-    private static final RunSettings RUN = ASYNC.with("steps", STEPS);
+    /** A new mask of one pixel could not differ from the real ones, and would be left empty. */
+    private static final RunSettings RUN = ASYNC.with("steps", STEPS).with("generator.realMasks", true);
     private static final Participation DECLINED = new Participation(ParticipationState.DECLINED, "");
     private static final Participation PAUSED = new Participation(ParticipationState.PAUSED, "");
 

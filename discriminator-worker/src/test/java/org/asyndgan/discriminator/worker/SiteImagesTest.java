@@ -208,7 +208,7 @@ class SiteImagesTest {
         return SiteImages.read(
                         properties(true),
                         folder.resolve("state"),
-                        SiteImages.cache(folder.resolve("state"), "test"),
+                        SiteImages.cache(folder.resolve("state"), "references-" + run.usesReferences()),
                         run,
                         0)
                 .shared(properties(true), new byte[16]);
