@@ -25,7 +25,7 @@ final class Blend implements Deformation.Shape {
     private static final int PICTURE_SIDE = 64;
     private static final double LESION_GAIN = 0.9;
 
-    private static final double ORGAN_GAIN = 0.3;
+    private static final double ORGAN_GAIN = 0.6;
 
     private final int side;
     private final int depth;

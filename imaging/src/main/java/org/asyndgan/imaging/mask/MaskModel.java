@@ -35,11 +35,11 @@ public final class MaskModel {
     private static final int BLENDED = 16;
     private static final int ATTEMPTS = 6;
     private static final double BODY_DEFORMATION = 0.04;
-    private static final double BLEND_DEFORMATION = 0.05;
+    private static final double BLEND_DEFORMATION = 0.08;
     private static final double SINGLE_DEFORMATION = 0.1;
 
     /** The standard deviation of a structure's rotation within the slices, in radians. */
-    private static final double ROTATION = 0.2;
+    private static final double ROTATION = 0.35;
 
     /** A blend of fewer donors is deformed as strongly as a single one. */
     private static final int MIN_BLENDED = 4;
