@@ -39,6 +39,7 @@ class WithdrawalSimulation {
     private static final List<Site> SITES = List.of(MERCY, Site.of("st-mary", 10, 0.1), Site.of("trinity", 10, 0.1));
     /** A new mask of one pixel could not differ from the real ones, and would be left empty. */
     private static final RunSettings RUN = ASYNC.with("steps", STEPS).with("generator.realMasks", true);
+
     private static final Participation DECLINED = new Participation(ParticipationState.DECLINED, "");
     private static final Participation PAUSED = new Participation(ParticipationState.PAUSED, "");
 

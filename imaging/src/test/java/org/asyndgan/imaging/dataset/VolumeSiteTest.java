@@ -310,7 +310,7 @@ class VolumeSiteTest {
                         entry("image.labels", List.of(0, 1)),
                         entry("image.symmetry", Augmentation.MIRROR),
                         entry("image.spacing", 2.0),
-entry("image.sliceSpacing", 3.0),
+                        entry("image.sliceSpacing", 3.0),
                         entry("image.plane", Plane.AXIAL),
                         entry("image.body", true));
     }

@@ -53,8 +53,13 @@ class TopicProvisionerIT {
 
     @Test
     void makesRoomForTheRunsLargestRecord() throws Exception {
-        var topic =
-                new Topics("room", RunSettings.DEFAULT.with("image.size", 512).with("image.patch", 512).with("batchSize", 8)).gradients(MERCY);
+        var topic = new Topics(
+                        "room",
+                        RunSettings.DEFAULT
+                                .with("image.size", 512)
+                                .with("image.patch", 512)
+                                .with("batchSize", 8))
+                .gradients(MERCY);
         provisioner.provision(List.of(topic));
         var value = new byte[topic.maxBytes()];
         new Random(7).nextBytes(value);
