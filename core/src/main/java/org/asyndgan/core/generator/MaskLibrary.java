@@ -52,6 +52,8 @@ public final class MaskLibrary {
     /** A longer series of slices is divided, which bounds the memory and work for one case. */
     private static final int MAX_DEPTH = 2048;
 
+    private static final int MAX_CASE_VOXELS = 1 << 27;
+
     private final Map<SiteId, SiteMasks> sites = new HashMap<>();
     private final MaskStore store = new MaskStore();
     private final RunSettings run;
@@ -248,12 +250,14 @@ public final class MaskLibrary {
                     .computeIfAbsent(slice.volume(), first -> new TreeMap<>())
                     .put(slice.index(), slot));
         }
+        int maxDepth = Math.min(
+                MAX_DEPTH, MAX_CASE_VOXELS / run.image().size() / run.image().size());
         List<List<Integer>> volumes = new ArrayList<>();
         for (Map<Integer, Integer> byIndex : slotsByVolume.values()) {
             List<Integer> slots = List.copyOf(byIndex.values());
             double spacing = header(slots.get(0)).slice().orElseThrow().spacing();
             volumes.addAll(CentralGenerator.partition(
-                    Resize.slices(slots, spacing, run.image().sliceSpacing()), MAX_DEPTH));
+                    Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
         }
         return new LazyList<>(
                 volumes.size(),

@@ -43,6 +43,13 @@ class DatasetPlanTest {
         assertThat(plan.warnings()).singleElement().asString().contains("[north]", "unrelated slices");
     }
 
+    @Test
+    void dividesAVolumeThatAHostileSpacingMakesHuge() {
+        DatasetPlan plan = DatasetPlan.of(RUN.with("image.size", 1024), Map.of(MERCY, volumes(MERCY, 1, 128, 1000)));
+
+        assertThat(plan.masks()).map(CaseMask::depth).containsExactly(128, 128, 128, 128);
+    }
+
     private static List<SharedMask> volumes(SiteId site, int count, int depth, double spacing) {
         return new LazyList<>(
                 count * depth,

@@ -190,9 +190,13 @@ public final class CaseCache {
                 .write(prepared, loaded.scan().spacing()[0], facts));
     }
 
-    private void requireRoom(long bytes) {
+    private void requireRoom(long bytes) throws IOException {
         long free = root.toFile().getUsableSpace();
         if (free - reserveBytes < bytes) {
+            // A run that the site has not joined must not keep the disk full.
+            if (!lastLoaded.equals(pinned())) {
+                FolderTree.remove(root.resolve(lastLoaded));
+            }
             throw new CodedException(
                     ErrorCode.CACHE_UNUSABLE,
                     "The image cache in " + root + " needs at least " + ((bytes + reserveBytes) >> 20)

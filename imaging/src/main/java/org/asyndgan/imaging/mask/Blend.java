@@ -140,7 +140,7 @@ final class Blend implements Deformation.Shape {
         if (z < 0 || y < 0 || x < 0 || z >= side - 1 || y >= side - 1 || x >= side - 1) {
             return 0;
         }
-        int p = ((int) z * side + (int) y) * side + (int) x;
+        int p = (((int) z) * side + (int) y) * side + (int) x;
         int found = 0;
         for (int i = 0; i < maps.length; i++) {
             float near = bilinear(maps[i], p, y - (int) y, x - (int) x);

@@ -195,6 +195,16 @@ class CaseCacheTest {
         assertThat(entries()).isEmpty();
     }
 
+    @Test
+    void freesTheCasesOfAnUnjoinedRunThatDoesNotFit() throws IOException {
+        failsAt = "d";
+        assertThatThrownBy(() -> load(site(), SETTINGS)).hasMessage("killed");
+        failsAt = "";
+        assertThat(entries()).isNotEmpty();
+
+        leavesAReserveOnTheDisk();
+    }
+
     private void restart() {
         cache = new CaseCache(folder.resolve("cache"), 0, LATER);
         failsAt = "";
