@@ -5,9 +5,11 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Sha256;
@@ -35,6 +37,11 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
 
     /** Stores an image [C, H, W] and its labels on the heap. */
     static WorkingCase of(FloatTensor image, LabelMap labels, Source source) {
+        return of(image, labels, labels, source);
+    }
+
+    /** The hash covers the annotation instead of the labels, so that it is the same whether or not a withheld body was found. */
+    private static WorkingCase of(FloatTensor image, LabelMap labels, LabelMap annotation, Source source) {
         byte[] packed = PackedLabels.of(labels).toArray();
         ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * image.size() + packed.length);
         CharBuffer values = bytes.asCharBuffer();
@@ -48,8 +55,11 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
             }
         }
         byte[] stored = bytes.put(Character.BYTES * image.size(), packed).array();
-        var layout = new Layout(
-                image.dim(0), labels.height(), labels.width(), labels.classes(), stored.length, Sha256.hex(stored));
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(stored, 0, Character.BYTES * image.size());
+        String hash = HexFormat.of()
+                .formatHex(digest.digest(PackedLabels.of(annotation).toArray()));
+        var layout = new Layout(image.dim(0), labels.height(), labels.width(), labels.classes(), stored.length, hash);
         return new WorkingCase((from, to) -> Arrays.copyOfRange(stored, from, to), layout, source);
     }
 
@@ -61,13 +71,14 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
         return new LazyList<>(scan.slices(), z -> {
-            LabelMap labels = size.of(stacked.slice(z, scan.height()));
-            if (bodyOrNull != null) {
-                labels = BodyMask.added(labels, bodyOrNull.slice(z).resized(size));
-            }
+            LabelMap annotation = size.of(stacked.slice(z, scan.height()));
+            LabelMap labels = bodyOrNull == null
+                    ? annotation
+                    : BodyMask.added(annotation, bodyOrNull.slice(z).resized(size));
             return of(
                     frame.around(images.apply(z)),
                     frame.around(labels),
+                    frame.around(annotation),
                     Source.of(loaded.file(), z, scan.slices(), scan.spacing()[0]));
         });
     }
@@ -120,7 +131,8 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
 
     void addTo(MessageDigest digest) {
         digest.update((height() + "x" + width() + ":" + layout.sha256()).getBytes(StandardCharsets.US_ASCII));
-        digest.update(classes.toArray());
+        // The classes that can occur tell whether the body is shared.
+        IntStream.range(0, classes.size()).map(classes::at).distinct().forEach(k -> digest.update((byte) k));
     }
 
     /** Reads a range of the stored bytes. Thread-safe. */
@@ -129,7 +141,7 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         byte[] read(int from, int to);
     }
 
-    /** The shape of an image, and the length and hash of its stored bytes. */
+    /** The shape of an image, the length of its stored bytes, and the hash of its pixels and annotation. */
     record Layout(int channels, int height, int width, int classes, int bytes, String sha256) {
 
         int rowStart(int row) {
