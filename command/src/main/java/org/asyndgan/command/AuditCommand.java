@@ -3,6 +3,7 @@ package org.asyndgan.command;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,20 +85,25 @@ public final class AuditCommand implements Runnable {
         LocalData data = LocalData.of(folder);
         PrintWriter out = spec.commandLine().getOut();
         References references = References.of(folder.run(), folder.local().referenceFolder());
-        List<PrivacyAudit> audits = new ArrayList<>();
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
-        List<SiteDataset> datasets = new ArrayList<>();
+        Map<SiteFolder, SiteDataset> datasets = new LinkedHashMap<>();
         for (SiteFolder site : data.sites()) {
-            Function<RunSettings, SiteDataset> loader =
-                    run -> folder.local().withholdsBody() ? data.load(site, run).withoutBody() : data.load(site, run);
-            SiteDataset images = loader.apply(folder.run());
+            SiteId id = new SiteId(site.name());
+            datasets.put(site, load(folder, data, site, folder.run()));
+            SharedMasks masks = SharedMasks.of(folder.run(), datasets.get(site), SiteSecret.read(folder.state(), id));
+            shared.put(id, (folder.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks).all());
+        }
+        // The masks come first, because the attacks on images take much longer.
+        List<Attack> linkage =
+                attackMasks(folder.run(), DatasetPlan.of(folder.run(), shared), List.copyOf(datasets.values()), out);
+        ResultFolder results = new ResultFolder(folder.path());
+        results.writeJson("linkage.json", linkage);
+        List<PrivacyAudit> audits = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            SiteDataset images = datasets.get(site);
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
-            shared.put(
-                    new SiteId(images.site()),
-                    SharedMasks.of(folder.run(), images, secret).all());
-            datasets.add(images);
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, references, images, secret, loader);
+                PrivacyAudit audit = attack(folder, references, images, secret, run -> load(folder, data, site, run));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(Hits.table(audit.other()).markdown());
@@ -107,9 +113,6 @@ public final class AuditCommand implements Runnable {
                 audits.add(audit);
             }
         }
-        List<Attack> linkage = attackMasks(folder.run(), DatasetPlan.of(folder.run(), shared), datasets, out);
-        ResultFolder results = new ResultFolder(folder.path());
-        results.writeJson("linkage.json", linkage);
         if (audits.isEmpty()) {
             throw new CodedException(
                     ErrorCode.AUDIT_TOO_FEW_IMAGES,
@@ -119,6 +122,11 @@ public final class AuditCommand implements Runnable {
         }
         results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
         out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits, linkage)));
+    }
+
+    private static SiteDataset load(RunFolder folder, LocalData data, SiteFolder site, RunSettings run) {
+        SiteDataset images = data.load(site, run);
+        return folder.local().withholdsBody() ? images.withoutBody() : images;
     }
 
     /** Prints how the published masks compare with the real ones, and what they tell about membership. */

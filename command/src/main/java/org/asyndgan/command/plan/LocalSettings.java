@@ -46,6 +46,10 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
         return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-statistics"));
     }
 
+    public boolean withholdsSliceOrder() {
+        return Boolean.parseBoolean(properties.get("asyndgan.site.withhold-slice-order"));
+    }
+
     /** Returns all settings, keyed by name. */
     public Map<String, Object> values() {
         Map<String, Object> values = new TreeMap<>(properties);
