@@ -133,10 +133,7 @@ class TwoRunsIT {
         Files.move(centre.file("federation/kits/" + name), site.file("kit"));
         Squares.write(site.file("data"), 32, 10, new SplittableRandom(name.hashCode()));
         return serve(
-                site,
-                "site",
-                ASYNDGAN,
-                "site --kit kit --data data --ignore-warnings --approval DANGEROUSLY_UNCHECKED");
+                site, "site", ASYNDGAN, "site --kit kit --data data --accept=all --approval DANGEROUSLY_UNCHECKED");
     }
 
     /** In sync mode each step needs a gradient of every site. */

@@ -68,8 +68,8 @@ public final class DatasetCommand implements Runnable {
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
-    @Option(names = "--ignore-warnings", description = "With --own, accepts class names that differ from the run's.")
-    private boolean ignoresWarnings;
+    @Mixin
+    private final WarningOption warnings = new WarningOption();
 
     @Override
     public void run() {
@@ -86,7 +86,7 @@ public final class DatasetCommand implements Runnable {
         SyntheticFolder synthetic = from != null
                 ? new SyntheticFolder(from)
                 : download(target.resolveSibling(target.getFileName() + "-synthetic"));
-        new CombinedFolder(synthetic).write(sites, target, ignoresWarnings).forEach(this::print);
+        new CombinedFolder(synthetic).write(sites, target, warnings.accepted()).forEach(this::print);
     }
 
     private SyntheticFolder download(Path target) {

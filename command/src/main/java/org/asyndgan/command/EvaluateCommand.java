@@ -24,6 +24,7 @@ import org.asyndgan.experiment.ResultFolder;
 import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.nn.backend.Engine;
@@ -127,11 +128,11 @@ public final class EvaluateCommand implements Runnable {
         RunSettings run = steps == null ? dataset.run() : dataset.run().with("segmentation.steps", steps);
         DatasetFolder own = DatasetFolder.open(data).with(labels.mapping());
         own.sites().forEach(Experiment::requireDisjointPatients);
-        if (!warnings.areIgnored) {
+        if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
             dataset.requireSameClasses(own);
         }
         DatasetSummary summary = DatasetSummary.of(own, run.image().plane());
-        screen.show(Inspection.of(own, summary), warnings.areIgnored);
+        screen.show(Inspection.of(own, summary), warnings.accepted());
         return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
     }
 

@@ -182,7 +182,7 @@ public final class ExperimentCommand implements Runnable {
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
         RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(fitted, summary));
-        screen.show(Inspection.of(files, summary), warnings.areIgnored);
+        screen.show(Inspection.of(files, summary), warnings.accepted());
         References references = LocalReferences.read(fitted, reference, all, epsilon.isPresent(), screen::note);
         RunSettings run = references.pinnedIn(fitted);
         List<ExperimentSettings> splits = new ArrayList<>();
@@ -192,7 +192,7 @@ public final class ExperimentCommand implements Runnable {
             for (DatasetFolder fold : CrossValidation.folds(files, folds.get())) {
                 DatasetSummary ofFold = DatasetSummary.of(fold, run.image().plane());
                 // A new split can separate duplicates, or a patient whom two sites share.
-                Inspection.of(fold, ofFold).requireAccepted(warnings.areIgnored, "--ignore-warnings");
+                Inspection.of(fold, ofFold).requireAccepted(warnings.accepted());
                 splits.add(ofSplit(run, fold, ofFold, references));
             }
         }

@@ -15,6 +15,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.plan.DataSettings;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import picocli.CommandLine.Command;
@@ -57,7 +58,8 @@ public final class InspectCommand implements Callable<Integer> {
         Inspection inspection = Inspection.of(folder, summary);
         inspection.all().forEach(out::println);
         if (!inspection.seriousWarnings().isEmpty()) {
-            out.println("train and experiment reject this data unless you pass --ignore-warnings.");
+            out.println("train and experiment reject this data unless you pass "
+                    + Warning.flagToAccept(inspection.seriousWarnings()) + ".");
         }
         RunSettings run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), folder, summary, false);
         out.println("Run flags that suit this data, for the generator of an async federation (train needs none):");

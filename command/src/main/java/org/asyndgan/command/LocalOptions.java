@@ -105,7 +105,7 @@ final class LocalOptions {
             LocalData data =
                     LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
-            screen.show(data.inspection(), warnings.areIgnored);
+            screen.show(data.inspection(), warnings.accepted());
             RunSettings settled = RunFlags.checked(plan.settle(requested, data, screen::note));
             LocalSettings local = plan.local();
             RunSettings run = LocalReferences.read(

@@ -1,12 +1,17 @@
 package org.asyndgan.command;
 
+import java.util.List;
+import java.util.Set;
+import org.asyndgan.imaging.dataset.WarningCode;
 import picocli.CommandLine.Option;
 
 /** The option that overrides serious warnings about a data set. */
 public final class WarningOption {
 
-    @Option(
-            names = "--ignore-warnings",
-            description = "Starts even if inspect finds a problem that makes scores unreliable.")
-    boolean areIgnored;
+    @Option(names = "--accept", paramLabel = "CODE", split = ",", description = WarningCode.HELP)
+    private List<String> codes = List.of();
+
+    Set<WarningCode> accepted() {
+        return WarningCode.parse(codes);
+    }
 }

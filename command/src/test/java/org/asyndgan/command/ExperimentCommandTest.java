@@ -56,7 +56,7 @@ class ExperimentCommandTest {
                 "--data=" + folder.resolve("data"),
                 "--out=" + folder.resolve("out"),
                 "--train-on=asyndgan+real-mercy",
-                "--ignore-warnings",
+                "--accept=all",
                 "--image-size=16",
                 "--image-fit=crop",
                 "--image-load-size=32",

@@ -97,7 +97,7 @@ class LocalRunIT {
         tiny.train(
                 "second",
                 "--no-baselines",
-                "--ignore-warnings",
+                "--accept=all",
                 "--no-live",
                 "--initial-weights=" + generator,
                 "--set=asyndgan.segmenter.initial-weights=" + segmenter);

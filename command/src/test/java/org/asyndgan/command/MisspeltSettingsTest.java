@@ -86,7 +86,7 @@ class MisspeltSettingsTest {
             a.yml        | asyndgan.site.privacy-epsilon: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.copy-check: [pause, report]               | ADG-502 | asyndgan.site.copy-check
             a.yml        | asyndgan.site.copy-check: reprot                       | ADG-502 | asyndgan.site.copy-check
-            a.yml        | asyndgan.site.ignore-warnings: ture                       | ADG-502 | asyndgan.site.ignore-warnings
+            a.yml        | asyndgan.site.withhold-body: ture                       | ADG-502 | asyndgan.site.withhold-body
             a.yml        | asyndgan.site:;  copy-check: report;  copy-check: pause | ADG-462 | asyndgan.site.copy-check twice
             a.yml        | asyndgan.site.copy-check=report                       | ADG-462 | line 1
             a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4

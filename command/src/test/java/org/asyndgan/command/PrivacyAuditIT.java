@@ -25,7 +25,7 @@ class PrivacyAuditIT {
     void attacksEachSiteAndWritesNothingButItsPageAndNumbers() throws Exception {
         TinyTraining run = TinyTraining.in(folder);
         markHeldOut(folder.resolve("data"), 2);
-        run.train("audited", "--no-baselines", "--no-live", "--ignore-warnings");
+        run.train("audited", "--no-baselines", "--no-live", "--accept=all");
         Path path = run.runs().resolve("audited");
         List<String> before = inside(path);
 

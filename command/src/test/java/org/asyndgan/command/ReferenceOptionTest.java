@@ -194,12 +194,7 @@ class ReferenceOptionTest {
 
     private String refusal(Path reference, String... flags) {
         List<String> arguments = new ArrayList<>(List.of(
-                "train",
-                "--run=first",
-                "--steps=1",
-                "--image-size=32",
-                "--generator-kind=refiner",
-                "--ignore-warnings"));
+                "train", "--run=first", "--steps=1", "--image-size=32", "--generator-kind=refiner", "--accept=all"));
         arguments.addAll(List.of("--data=" + site.getParent(), "--runs=" + folder, "--reference=" + reference));
         arguments.addAll(List.of(flags));
         StringWriter error = new StringWriter();

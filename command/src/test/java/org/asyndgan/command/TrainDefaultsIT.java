@@ -31,7 +31,7 @@ class TrainDefaultsIT {
                 "--segmentation-steps=2",
                 "--no-baselines",
                 "--no-live",
-                "--ignore-warnings");
+                "--accept=all");
 
         // Every step waits for every site, however long that takes.
         assertThat(RunFolder.existing(folder.resolve("runs"), "defaults").run().values())

@@ -105,7 +105,7 @@ class VolumesTest {
         Path json = data.resolve("dataset.json");
         Files.writeString(json, Files.readString(json).replace("\"CT\"", "\"CT\", \"1\": \"PET\""));
 
-        assertThat(inspect()).contains("[CT] of [CT, PET]", "--ignore-warnings");
+        assertThat(inspect()).contains("[CT] of [CT, PET]", "--accept untrained-channel");
     }
 
     @Test

@@ -92,7 +92,7 @@ class WrongInputTest {
     void aLabelValueThatOtherPartiesDoNotKnow() throws IOException {
         write("mercy", "labels", "1.png", 32, 7);
 
-        Told told = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--ignore-warnings");
+        Told told = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--accept=all");
 
         assertThat(told)
                 .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
+import java.util.Set;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import org.asyndgan.experiment.ExperimentObserver;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
 
 /** Prints a command's stages with a progress bar, or a line every 10 s if there is no terminal. Not thread-safe. */
@@ -59,10 +61,10 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
      *
      * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious warnings unless they are ignored
      */
-    public void show(Inspection inspection, boolean ignoresWarnings) {
+    public void show(Inspection inspection, Set<WarningCode> accepted) {
         inspection.remarks().forEach(this::note);
-        inspection.requireAccepted(ignoresWarnings, "--ignore-warnings");
-        inspection.warnings().forEach(warning -> note(warning.text()));
+        inspection.requireAccepted(accepted);
+        inspection.warnings().forEach(warning -> note(warning.toString()));
     }
 
     @Override

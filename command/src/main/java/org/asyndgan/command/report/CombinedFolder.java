@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.asyndgan.base.CodedException;
@@ -23,6 +24,7 @@ import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Slices;
@@ -57,8 +59,8 @@ public final class CombinedFolder {
      * @throws CodedException ADG-712 if it cannot be written; ADG-207 or 210 if a case does not fit the run; ADG-220 if
      *     a site's class names contradict the run's
      */
-    public List<String> write(DatasetFolder own, Path out, boolean ignoresWarnings) {
-        if (!ignoresWarnings) {
+    public List<String> write(DatasetFolder own, Path out, Set<WarningCode> accepted) {
+        if (!accepted.contains(WarningCode.CLASS_NAMES)) {
             synthetic.requireSameClasses(own);
         }
         SyntheticFolder target = new SyntheticFolder(out);

@@ -152,7 +152,7 @@ public record SyntheticFolder(Path path) {
                         ErrorCode.DATA_WARNINGS,
                         "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
                                 + new TreeMap<>(run.classTable().names())
-                                + ". Remap them with --label-map, or add --ignore-warnings if only the spelling differs.");
+                                + ". Remap them with --label-map, or add --accept class-names if only the spelling differs.");
             }
         }
     }

@@ -67,7 +67,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         LocalSettings local = folder.local();
         List<String> flags = labelMap();
         // The parent command has already shown the warnings.
-        flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--ignore-warnings"));
+        flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept=all"));
         // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
         if (!local.properties().containsKey("asyndgan.site.copy-check")) {

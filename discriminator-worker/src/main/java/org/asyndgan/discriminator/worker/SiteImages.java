@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -15,6 +16,7 @@ import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
@@ -98,7 +100,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
         SiteDataset measured = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
         SiteDataset dataset = skipsBody || properties.sharesBody() ? measured : measured.withoutBody();
-        requireSameMeaning(run, folder, dataset, properties.ignoreWarnings());
+        requireSameMeaning(run, folder, dataset, properties.accepted());
         if (run.image().symmetry().compareTo(read.summary().images().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
         }
@@ -106,23 +108,23 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
-        read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
+        read.inspection().requireAccepted(properties.accepted());
         return new SiteImages(run, dataset, measured, progress.heapBytes(), progress.smallest());
     }
 
     /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */
     private static void requireSameMeaning(
-            RunSettings run, SiteFolder folder, SiteDataset dataset, boolean ignoresWarnings) {
+            RunSettings run, SiteFolder folder, SiteDataset dataset, Set<WarningCode> accepted) {
         if (!dataset.missingChannels().isEmpty() && run.generator().siteCode() > 0) {
             throw new CodedException(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
                     "The site lacks the channels " + dataset.missingChannels() + ", so nothing would train them in its"
                             + " own style. Use a run with --generator-site-code 0, in which all sites share one style.");
         }
-        if (!ignoresWarnings && run.classTable().contradicts(folder.classNames())) {
+        if (!accepted.contains(WarningCode.CLASS_NAMES) && run.classTable().contradicts(folder.classNames())) {
             throw SettingsException.refused("The site's classes are " + folder.classNames() + ", but the run's are "
                     + new TreeMap<>(run.classTable().names())
-                    + "; remap them with --label-map, or add --ignore-warnings if only the spelling differs");
+                    + "; remap them with --label-map, or add --accept class-names if only the spelling differs");
         }
     }
 

@@ -10,10 +10,12 @@ import jakarta.validation.constraints.Positive;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
@@ -29,9 +31,7 @@ public record SiteProperties(
                         value = "Maps this site's label values to the run's, such as 255=1 or 1-65535=1 (a range).")
                 @Nullable
                 List<String> labelMap,
-        @Flag("Joins runs even if inspect reports warnings that make scores unreliable.")
-                @Bindable(defaultValue = "false")
-                boolean ignoreWarnings,
+        @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,
         @Flag("Does not share body masks, which show each patient's outline. Best with reference scans.")
                 @Bindable(defaultValue = "false")
                 boolean withholdBody,
@@ -73,6 +73,7 @@ public record SiteProperties(
 
     public SiteProperties {
         labelMap = labelMap == null ? List.of() : List.copyOf(labelMap);
+        accept = accept == null ? List.of() : List.copyOf(accept);
         if (name == null) {
             throw SettingsException.missing(PREFIX + ".name", "the site's name, such as st-mary");
         }
@@ -116,6 +117,10 @@ public record SiteProperties(
     /** The copy check status that the site reports when it joins. */
     CopyCheckStatus initialCopyCheck() {
         return effectiveCopyCheck() == CopyCheck.Mode.OFF ? CopyCheckStatus.OFF : CopyCheckStatus.NO_ALARM;
+    }
+
+    Set<WarningCode> accepted() {
+        return Settings.mapped(PREFIX + ".accept", () -> WarningCode.parse(accept));
     }
 
     SiteId site() {

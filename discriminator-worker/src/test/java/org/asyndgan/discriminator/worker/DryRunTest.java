@@ -64,7 +64,7 @@ class DryRunTest {
                 Path.of(data, "manifest.csv"),
                 "file,split,patient\n0.png,train,a\n1.png,train,a\n2.png,train,a\n3.png,train,a\n4.png,train,\n");
 
-        assertThat(run(Map.of("asyndgan.site.data", data, "asyndgan.site.ignore-warnings", true)))
+        assertThat(run(Map.of("asyndgan.site.data", data, "asyndgan.site.accept", "all")))
                 .contains("0 of 2 classes", "The policy counts 2 patients");
     }
 
@@ -134,8 +134,8 @@ class DryRunTest {
 
     @Test
     void warnsIfTheBodyMasksMissMostOfTheBrightAreaUnlessTheyAreWithheld() throws IOException {
-        Map<String, Object> site = new HashMap<>(Map.of(
-                "asyndgan.site.data", writeStripes(folder.resolve("data")), "asyndgan.site.ignore-warnings", true));
+        Map<String, Object> site = new HashMap<>(
+                Map.of("asyndgan.site.data", writeStripes(folder.resolve("data")), "asyndgan.site.accept", "all"));
         Map<String, Object> body = Map.of("image.body", true);
 
         assertThat(run(site, body)).contains("less than half of the bright area", "--image-body=false");

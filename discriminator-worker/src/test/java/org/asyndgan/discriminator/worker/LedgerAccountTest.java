@@ -107,7 +107,7 @@ class LedgerAccountTest {
                 "mercy",
                 "data",
                 null,
-                false,
+                List.of(),
                 false,
                 false,
                 false,

@@ -236,7 +236,7 @@ class SiteImagesTest {
                 "mercy",
                 folder.resolve("data").toString(),
                 null,
-                true,
+                List.of("all"),
                 withholdsBody,
                 false,
                 false,
@@ -257,7 +257,7 @@ class SiteImagesTest {
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("asyndgan.site.name", "mercy");
         settings.put("asyndgan.site.data", folder.resolve("data").toString());
-        settings.put("asyndgan.site.ignore-warnings", true);
+        settings.put("asyndgan.site.accept", "all");
         settings.put("asyndgan.state", folder.resolve("state").toString());
         return DiscriminatorWorker.dryRun(
                 new WorkerArguments(settings, Map.of(), defaults -> run.with("steps", 10)), folder.resolve("leaves"));

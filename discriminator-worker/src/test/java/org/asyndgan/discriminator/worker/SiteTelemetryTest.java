@@ -68,7 +68,7 @@ class SiteTelemetryTest {
                         "mercy",
                         "data",
                         null,
-                        false,
+                        List.of(),
                         false,
                         false,
                         false,

@@ -668,7 +668,7 @@ class SiteWorkerIT {
         settings.put("asyndgan.state", folder.resolve("state").toString());
         settings.put("asyndgan.site.name", "mercy");
         settings.put("asyndgan.site.data", folder.resolve("data").toString());
-        settings.put("asyndgan.site.ignore-warnings", true);
+        settings.put("asyndgan.site.accept", "all");
         return settings;
     }
 

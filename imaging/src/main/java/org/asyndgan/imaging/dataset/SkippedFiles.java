@@ -75,20 +75,26 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
     public List<Warning> warnings(String site) {
         List<Warning> warnings = new ArrayList<>();
         if (count(Reason.BROKEN_LINK) > 0) {
-            warnings.add(Warning.minor("Site " + site + ": " + count(Reason.BROKEN_LINK)
-                    + " images and labels are broken links and are skipped; fetch their content first, for example with"
-                    + " git annex get or dvc pull."));
+            warnings.add(new Warning(
+                    WarningCode.BROKEN_LINKS,
+                    "Site " + site + ": " + count(Reason.BROKEN_LINK)
+                            + " images and labels are broken links and are skipped; fetch their content first, for example with"
+                            + " git annex get or dvc pull."));
         }
         if (count(Reason.OTHER_TYPE) > 0) {
-            warnings.add(Warning.minor("Site " + site + ": " + count(Reason.OTHER_TYPE)
-                    + " files have unsupported types (" + typeWords()
-                    + ") and are skipped; convert images to PNG, TIFF or NIfTI"
-                    + (types.containsKey(WEBP) ? ", WebP for example with dwebp IN.webp -o OUT.png." : ".")));
+            warnings.add(new Warning(
+                    WarningCode.SKIPPED_FILES,
+                    "Site " + site + ": " + count(Reason.OTHER_TYPE)
+                            + " files have unsupported types (" + typeWords()
+                            + ") and are skipped; convert images to PNG, TIFF or NIfTI"
+                            + (types.containsKey(WEBP) ? ", WebP for example with dwebp IN.webp -o OUT.png." : ".")));
         }
         if (count(Reason.FOLDER) > 0) {
-            warnings.add(Warning.minor("Site " + site + ": " + count(Reason.FOLDER)
-                    + " folders inside images and labels are not searched; move their files up and give them unique"
-                    + " names."));
+            warnings.add(new Warning(
+                    WarningCode.SKIPPED_FILES,
+                    "Site " + site + ": " + count(Reason.FOLDER)
+                            + " folders inside images and labels are not searched; move their files up and give them unique"
+                            + " names."));
         }
         return warnings;
     }

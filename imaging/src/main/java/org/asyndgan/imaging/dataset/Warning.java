@@ -1,17 +1,26 @@
 package org.asyndgan.imaging.dataset;
 
-/**
- * A warning about a data set that is still usable.
- *
- * @param spoilsScores whether scores would be unreliable, so that a run needs {@code --ignore-warnings}
- */
-public record Warning(String text, boolean spoilsScores) {
+import java.util.List;
+import java.util.stream.Collectors;
 
-    public static Warning minor(String text) {
-        return new Warning(text, false);
+/** A warning about a data set that is still usable. */
+public record Warning(WarningCode code, String text) {
+
+    /** Whether scores would be unreliable, so that a run starts only if the user accepts the code. */
+    public boolean spoilsScores() {
+        return code.isSerious();
     }
 
-    public static Warning serious(String text) {
-        return new Warning(text, true);
+    /** The command-line flag that accepts these warnings. */
+    public static String flagToAccept(List<Warning> warnings) {
+        return warnings.stream()
+                .map(warning -> warning.code.toString())
+                .distinct()
+                .collect(Collectors.joining(",", "--accept ", ""));
+    }
+
+    @Override
+    public String toString() {
+        return text + " [" + code + "]";
     }
 }

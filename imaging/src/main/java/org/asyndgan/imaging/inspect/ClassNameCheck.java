@@ -8,6 +8,7 @@ import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 
 /** Checks class names and mask colours, which each site numbers on its own, against the values and across sites. */
 final class ClassNameCheck {
@@ -46,9 +47,11 @@ final class ClassNameCheck {
 
     private void compare(String sites, String what, Map<Integer, String> one, Map<Integer, String> other, String file) {
         if (ClassTable.disagree(one, other)) {
-            warnings.add(Warning.serious(sites + " number their " + what + " differently (" + Inspection.listed(one)
-                    + "; and " + Inspection.listed(other) + "). Give both the same classes in a " + file
-                    + ", or remap one with --label-map SITE:FROM=TO."));
+            warnings.add(new Warning(
+                    WarningCode.CLASS_NAMES,
+                    sites + " number their " + what + " differently (" + Inspection.listed(one)
+                            + "; and " + Inspection.listed(other) + "). Give both the same classes in a " + file
+                            + ", or remap one with --label-map SITE:FROM=TO."));
         }
     }
 
@@ -58,14 +61,19 @@ final class ClassNameCheck {
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));
         if (!unnamed.isEmpty()) {
-            warnings.add(Warning.serious("Site " + site + ": its dataset.json has no class name for the label values "
-                    + unnamed + ". Name them, or map them with --label-map."));
+            warnings.add(new Warning(
+                    WarningCode.UNNAMED_LABELS,
+                    "Site " + site + ": its dataset.json has no class name for the label values " + unnamed
+                            + ". Name them, or map them with --label-map."));
         }
         for (int value : values) {
             if (IGNORED.equals(names.get(value))) {
-                warnings.add(Warning.serious("Site " + site + ": nnU-Net ignores the pixels of label value " + value
-                        + ", but here they would form a class. Map them to the background with --label-map " + value
-                        + "=0, or to another class."));
+                warnings.add(new Warning(
+                        WarningCode.VOID_LABEL,
+                        "Site " + site + ": nnU-Net ignores the pixels of label value " + value
+                                + ", but here they would form a class. Map them to the background with --label-map "
+                                + value
+                                + "=0, or to another class."));
             }
         }
     }

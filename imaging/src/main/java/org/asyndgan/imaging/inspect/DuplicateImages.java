@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 
 /** Finds duplicate images and shared masks by hashing their pixels. Constant images are not counted as duplicates. */
 final class DuplicateImages {
@@ -50,11 +51,13 @@ final class DuplicateImages {
     List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
         if (across > 0) {
-            warnings.add(Warning.serious(across + " images are identical in the training and test sets; this leakage"
-                    + " inflates test scores. Remove the duplicates."));
+            warnings.add(new Warning(
+                    WarningCode.SHARED_IMAGES,
+                    across + " images are identical in the training and test sets; this leakage"
+                            + " inflates test scores. Remove the duplicates."));
         }
         if (within > 0) {
-            warnings.add(Warning.minor(within + " images are exact duplicates."));
+            warnings.add(new Warning(WarningCode.DUPLICATE_IMAGES, within + " images are exact duplicates."));
         }
         masks.warning().ifPresent(warnings::add);
         return warnings;

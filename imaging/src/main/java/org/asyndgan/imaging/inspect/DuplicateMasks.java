@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 
 /**
  * Finds identical masks in training and test. They indicate leakage: scans of one patient, such as T1 and FLAIR, listed
@@ -38,8 +39,9 @@ final class DuplicateMasks {
                 .sum();
         return shared == 0
                 ? Optional.empty()
-                : Optional.of(
-                        Warning.serious(shared + " test images have exactly the same mask as a training image, which"
+                : Optional.of(new Warning(
+                        WarningCode.SHARED_MASKS,
+                        shared + " test images have exactly the same mask as a training image, which"
                                 + " suggests the same patient; this leakage inflates test scores. Give scans of one"
                                 + " patient the same id in the patient column of manifest.csv, or keep one scan per"
                                 + " patient."));

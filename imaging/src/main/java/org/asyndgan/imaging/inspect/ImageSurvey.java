@@ -17,6 +17,7 @@ import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.volume.Plane;
 
 /** Collects the channels and geometry of cases, and derives from them the image settings of a run. */
@@ -169,7 +170,8 @@ public final class ImageSurvey {
         Plane plane = plane();
         long others = extents.stream().filter(extent -> extent.plane() != plane).count();
         if (others > 0) {
-            warnings.add(Warning.minor(
+            warnings.add(new Warning(
+                    WarningCode.MIXED_PLANES,
                     plane == Plane.NONE
                             ? others + " cases are volumes and the others pictures, so pixel spacing is ignored."
                             : others + " volumes were not acquired in the " + plane + " plane, but are sliced in it;"
@@ -177,13 +179,18 @@ public final class ImageSurvey {
         }
         List<String> names = Modality.names(channels());
         if (names.size() > 1 && numbers.containsKey("channel0") && !names.contains("channel0")) {
-            warnings.add(Warning.minor("Some cases have no channel names and are read in the order " + names
-                    + ". If that is wrong, name their channels in a dataset.json."));
+            warnings.add(new Warning(
+                    WarningCode.UNNAMED_CHANNELS,
+                    "Some cases have no channel names and are read in the order " + names
+                            + ". If that is wrong, name their channels in a dataset.json."));
         }
         if (plane == Plane.NONE && shorterSide(1) > ALIKE * shorterSide(0)) {
-            warnings.add(Warning.minor("The shorter sides of the pictures range from " + shorterSide(0) + " to "
-                    + shorterSide(1) + " pixels, and by default all are resized to one size. If they have the same"
-                    + " magnification, keep it with --image-spacing, such as 2 to halve every picture."));
+            warnings.add(new Warning(
+                    WarningCode.MIXED_SIZES,
+                    "The shorter sides of the pictures range from " + shorterSide(0) + " to "
+                            + shorterSide(1)
+                            + " pixels, and by default all are resized to one size. If they have the same"
+                            + " magnification, keep it with --image-spacing, such as 2 to halve every picture."));
         }
         return warnings;
     }

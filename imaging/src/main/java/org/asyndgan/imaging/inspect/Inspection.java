@@ -17,6 +17,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -88,7 +89,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     /** The full report: summary and warnings. */
     public List<String> all() {
         List<String> all = new ArrayList<>(lines);
-        warnings.forEach(warning -> all.add(warning.text()));
+        warnings.forEach(warning -> all.add(warning.toString()));
         if (warnings.isEmpty()) {
             all.add("No problems found.");
         }
@@ -100,19 +101,18 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         return warnings.stream().filter(Warning::spoilsScores).toList();
     }
 
-    /**
-     * Fails on serious warnings unless the user chose to ignore them.
-     *
-     * @param how the flag to name in the message
-     * @throws DatasetException ADG-220 if there are serious warnings and {@code isAccepted} is false
-     */
-    public void requireAccepted(boolean isAccepted, String how) {
-        if (!isAccepted && !seriousWarnings().isEmpty()) {
+    /** Fails with ADG-220 if there is a serious warning whose code the user has not accepted. */
+    public void requireAccepted(Set<WarningCode> accepted) {
+        List<Warning> open = seriousWarnings().stream()
+                .filter(warning -> !accepted.contains(warning.code()))
+                .toList();
+        if (!open.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.DATA_WARNINGS,
                     "The data set can be used, but scores would be unreliable: "
-                            + seriousWarnings().stream().map(Warning::text).collect(Collectors.joining(" "))
-                            + " Fix that, or continue with " + how + ".");
+                            + open.stream().map(Warning::toString).collect(Collectors.joining(" "))
+                            + " Fix that or, if the data is right as it is, continue with " + Warning.flagToAccept(open)
+                            + ".");
         }
     }
 
@@ -142,7 +142,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     private static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
         List<Warning> warnings = new ArrayList<>(summary.warnings());
         if (summary.cases(Split.TEST) == 0) {
-            warnings.add(Warning.minor("There are no test cases, so nothing can be scored."));
+            warnings.add(new Warning(WarningCode.NO_TEST_CASES, "There are no test cases, so nothing can be scored."));
         }
         warnings.addAll(PatientOverlap.warnings(folder));
         warnings.addAll(summary.images().warnings());
@@ -151,27 +151,35 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
             if (site.cases(Split.TRAIN) > 0 && site.trainImages() < FEW_CASES) {
-                warnings.add(Warning.minor("Site " + site.name() + " has " + site.trainImages()
-                        + " training images, which is few for a discriminator; use --image-fit crop"
-                        + " with --image-views above 1."));
+                warnings.add(new Warning(
+                        WarningCode.FEW_IMAGES,
+                        "Site " + site.name() + " has " + site.trainImages()
+                                + " training images, which is few for a discriminator; use --image-fit crop"
+                                + " with --image-views above 1."));
             }
             if (!site.labelValues()
                     .containsAll(summary.classes()
                             .values()
                             .subList(1, summary.classes().classes()))) {
-                warnings.add(Warning.minor("Site " + site.name() + " has only the label values " + site.labelValues()
-                        + " of " + summary.classes() + "."));
+                warnings.add(new Warning(
+                        WarningCode.ABSENT_CLASS,
+                        "Site " + site.name() + " has only the label values " + site.labelValues() + " of "
+                                + summary.classes() + "."));
             }
             if (site.foreground() < LITTLE_FOREGROUND) {
-                warnings.add(Warning.minor(String.format(
-                        Locale.ROOT,
-                        "Site %s has labels above 0 in %.2f %% of the pixels; small images may lose them.",
-                        site.name(),
-                        site.foreground() * 100)));
+                warnings.add(new Warning(
+                        WarningCode.SMALL_LABELS,
+                        String.format(
+                                Locale.ROOT,
+                                "Site %s has labels above 0 in %.2f %% of the pixels; small images may lose them.",
+                                site.name(),
+                                site.foreground() * 100)));
             }
             if (!SiteName.isAllowed(site.name())) {
-                warnings.add(Warning.minor(SiteName.refusal(site.name())
-                        + ". Give the worker another name with --name; for train, rename the folder."));
+                warnings.add(new Warning(
+                        WarningCode.SITE_NAME,
+                        SiteName.refusal(site.name())
+                                + ". Give the worker another name with --name; for train, rename the folder."));
             }
         }
         return warnings;
@@ -183,25 +191,29 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         List<String> all = Modality.names(summary.images().channels());
         List<String> trained = summary.images().trainedChannels();
         if (trained.size() < all.size() && !all.equals(Modality.RGB)) {
-            return List.of(Warning.serious("The training cases have only the channels " + trained + " of " + all
-                    + ", so nothing would train the others. Add their files, or remove them from the test cases."));
+            return List.of(
+                    new Warning(
+                            WarningCode.UNTRAINED_CHANNEL,
+                            "The training cases have only the channels " + trained + " of " + all
+                                    + ", so nothing would train the others. Add their files, or remove them from the test cases."));
         }
         for (DatasetSummary.Site site : summary.sites()) {
             List<String> own = site.images().trainedChannels();
             if (own.size() < all.size() && all.equals(Modality.RGB)) {
-                warnings.add(new Warning("Site " + site.name() + " has grey images, which are used as RGB.", false));
+                warnings.add(new Warning(
+                        WarningCode.GREY_AS_RGB, "Site " + site.name() + " has grey images, which are used as RGB."));
             } else if (own.size() < all.size()) {
                 boolean isAlone = summary.sites().stream()
                         .filter(other -> !other.name().equals(site.name()))
                         .flatMap(other -> Modality.names(other.images().channels()).stream())
                         .noneMatch(name -> own.stream().anyMatch(name::equalsIgnoreCase));
                 warnings.add(new Warning(
+                        isAlone ? WarningCode.NO_SHARED_CHANNEL : WarningCode.MISSING_CHANNEL,
                         "Site " + site.name() + " has only the channels " + own + " of " + all
                                 + (isAlone
                                         ? ", and shares none with another site. If they are the same modality, give"
                                                 + " them the same name in dataset.json."
-                                        : "."),
-                        isAlone));
+                                        : ".")));
             }
         }
         return warnings;
@@ -216,12 +228,15 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             DatasetSummary.Site first = marked.get(0);
             DatasetSummary.Site other = marked.get(i);
             if (Collections.disjoint(marks(first), marks(other))) {
-                warnings.add(Warning.serious("Sites " + first.name() + " and " + other.name()
-                        + " have no label value above 0 in common (" + first.labelValues() + " and "
-                        + other.labelValues() + "). If they mean the same classes, remap them with --label-map, such"
-                        + " as " + other.name() + ":"
-                        + marks(other).get(marks(other).size() - 1) + "="
-                        + marks(first).get(marks(first).size() - 1) + "."));
+                warnings.add(new Warning(
+                        WarningCode.LABEL_VALUES,
+                        "Sites " + first.name() + " and " + other.name()
+                                + " have no label value above 0 in common (" + first.labelValues() + " and "
+                                + other.labelValues()
+                                + "). If they mean the same classes, remap them with --label-map, such"
+                                + " as " + other.name() + ":"
+                                + marks(other).get(marks(other).size() - 1) + "="
+                                + marks(first).get(marks(first).size() - 1) + "."));
             }
         }
         return warnings;

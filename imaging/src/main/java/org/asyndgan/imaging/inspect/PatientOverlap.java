@@ -13,6 +13,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 
 /** Detects patient leakage between training and test, within and across sites. */
 final class PatientOverlap {
@@ -35,16 +36,20 @@ final class PatientOverlap {
             both.retainAll(ofSite);
             reported.addAll(both);
             if (!both.isEmpty()) {
-                warnings.add(Warning.serious("Site " + site.name() + ": " + both.size()
-                        + " patients are both in and outside the test set; this leakage inflates test scores."));
+                warnings.add(
+                        new Warning(
+                                WarningCode.SHARED_PATIENTS,
+                                "Site " + site.name() + ": " + both.size()
+                                        + " patients are both in and outside the test set; this leakage inflates test scores."));
             }
         }
         folder.sites().forEach(site -> inNames(site).ifPresent(warnings::add));
         tested.retainAll(trained);
         tested.removeAll(reported);
         if (!tested.isEmpty()) {
-            warnings.add(
-                    Warning.serious(tested.size() + " patients have test cases at one site and others at another; this"
+            warnings.add(new Warning(
+                    WarningCode.SHARED_PATIENTS,
+                    tested.size() + " patients have test cases at one site and others at another; this"
                             + " leakage inflates test scores. If they are different people, give them different ids."));
         }
         return warnings;
@@ -69,10 +74,12 @@ final class PatientOverlap {
                         || groups.size() == 1
                         || groups.size() * 2 > site.cases().size()
                 ? Optional.empty()
-                : Optional.of(Warning.minor("Site " + site.name() + ": if the files starting with " + both.get(0)
-                        + " belong to one patient, that patient is both in and outside the test set, and so are "
-                        + (both.size() - 1)
-                        + " more; a patient column in manifest.csv keeps patients together."));
+                : Optional.of(new Warning(
+                        WarningCode.SIMILAR_NAMES,
+                        "Site " + site.name() + ": if the files starting with " + both.get(0)
+                                + " belong to one patient, that patient is both in and outside the test set, and so are "
+                                + (both.size() - 1)
+                                + " more; a patient column in manifest.csv keeps patients together."));
     }
 
     private static Set<String> trained(SiteFolder site) {

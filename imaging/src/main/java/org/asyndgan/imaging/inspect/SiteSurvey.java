@@ -16,6 +16,7 @@ import org.asyndgan.imaging.dataset.LabelSurvey;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** Accumulates the statistics and warnings of one site, case by case. */
@@ -143,65 +144,85 @@ final class SiteSurvey {
     private List<Warning> warnings() {
         String site = "Site " + folder.name();
         List<Warning> warnings = new ArrayList<>(folder.skipped().warnings(folder.name()));
-        remarks.stream().limit(MAX_REMARKS).forEach(remark -> warnings.add(Warning.minor(remark + ".")));
+        remarks.stream()
+                .limit(MAX_REMARKS)
+                .forEach(remark -> warnings.add(new Warning(WarningCode.VOLUME_FILES, remark + ".")));
         if (remarks.size() > MAX_REMARKS) {
-            warnings.add(
-                    Warning.minor(site + " has " + (remarks.size() - MAX_REMARKS) + " more warnings about volumes."));
+            warnings.add(new Warning(
+                    WarningCode.VOLUME_FILES,
+                    site + " has " + (remarks.size() - MAX_REMARKS) + " more warnings about volumes."));
         }
         if (uniform == cases) {
-            warnings.add(Warning.serious(site + ": every image is constant. Export the images again."));
+            warnings.add(new Warning(
+                    WarningCode.CONSTANT_SITE, site + ": every image is constant. Export the images again."));
         } else if (uniform > 0) {
-            warnings.add(Warning.minor(site + ": " + uniform + " of " + cases + " images are constant."));
+            warnings.add(new Warning(
+                    WarningCode.CONSTANT_IMAGES, site + ": " + uniform + " of " + cases + " images are constant."));
         }
         if (labels.isEmpty() && !folder.cases(Split.TRAIN).isEmpty()) {
-            warnings.add(Warning.serious(
+            warnings.add(new Warning(
+                    WarningCode.NO_FOREGROUND,
                     site + ": no label has any foreground, so its discriminator sees only empty masks."));
         }
         if (labels.lacksBackground()) {
-            warnings.add(
-                    Warning.serious(site + ": no label contains 0, the background value; map the background to 0 with"
+            warnings.add(new Warning(
+                    WarningCode.NO_BACKGROUND,
+                    site + ": no label contains 0, the background value; map the background to 0 with"
                             + " --label-map, such as 1=0."));
         } else if (foreground / cases > MOSTLY_MARKED) {
-            warnings.add(Warning.minor(String.format(
-                    Locale.ROOT,
-                    "%s has labels above 0 in %.1f %% of the pixels; if background and foreground are swapped, use"
-                            + " --label-map, such as 0=255,255=0.",
-                    site,
-                    foreground / cases * 100)));
+            warnings.add(new Warning(
+                    WarningCode.INVERTED_LABELS,
+                    String.format(
+                            Locale.ROOT,
+                            "%s has labels above 0 in %.1f %% of the pixels; if background and foreground are swapped, use"
+                                    + " --label-map, such as 0=255,255=0.",
+                            site,
+                            foreground / cases * 100)));
         }
         if (labels.hasTwoConventions()) {
-            warnings.add(Warning.serious(
+            warnings.add(new Warning(
+                    WarningCode.LABEL_VALUES,
                     site + " stores the foreground as 1 in some labels and as 255 in others; if they are one"
                             + " class, merge them with --label-map 255=1."));
         }
         if (labels.looksLikeVoid()
                 && (isByIndex || (labels.hasVoidRim() && !folder.classNames().containsKey(255)))) {
-            warnings.add(
-                    Warning.serious(site + ": the label value 255 occurs beside small class numbers. In PASCAL VOC it"
+            warnings.add(new Warning(
+                    WarningCode.VOID_LABEL,
+                    site + ": the label value 255 occurs beside small class numbers. In PASCAL VOC it"
                             + " marks pixels that are not to be judged, but here it would be trained and scored as a class."
                             + " Make it background with --label-map 255=0."));
         }
         int framed = labels.framed();
         if (framed >= SWAPPED * cases && framed <= (1 - SWAPPED) * cases) {
-            warnings.add(Warning.minor(site + ": " + framed + " of " + cases + " labels have foreground along the whole"
-                    + " border, unlike the others; if they are inverted, export them again."));
+            warnings.add(new Warning(
+                    WarningCode.INVERTED_LABELS,
+                    site + ": " + framed + " of " + cases + " labels have foreground along the whole"
+                            + " border, unlike the others; if they are inverted, export them again."));
         }
         if (folder.classNames().keySet().containsAll(labels.values().tailSet(1))) {
             // Named values are classes, whatever their shape.
             return warnings;
         }
         if (labels.looksLikeJpeg()) {
-            warnings.add(Warning.serious(site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."
-                    + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
+            warnings.add(new Warning(
+                    WarningCode.BLURRED_LABELS,
+                    site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."
+                            + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
         } else if (labels.looksLikeObjects()) {
-            warnings.add(Warning.serious(site + ": the " + labels.values().size()
-                    + " label values look like instance ids, not classes; merge them with --label-map 1-65535=1. If"
-                    + " they are anatomical structures, group them, for example with --label-map 1-36=1,37-90=2."));
+            warnings.add(
+                    new Warning(
+                            WarningCode.INSTANCE_IDS,
+                            site + ": the " + labels.values().size()
+                                    + " label values look like instance ids, not classes; merge them with --label-map 1-65535=1. If"
+                                    + " they are anatomical structures, group them, for example with --label-map 1-36=1,37-90=2."));
         } else if (!labels.softValues().isEmpty()) {
-            warnings.add(Warning.serious(site + ": the label values "
-                    + labels.softValues().stream().map(String::valueOf).collect(Collectors.joining(", "))
-                    + " look like the interpolated edges of a resized mask. Export the labels again without"
-                    + " smoothing, or map them with --label-map, such as 1-127=0,128-255=255."));
+            warnings.add(new Warning(
+                    WarningCode.BLURRED_LABELS,
+                    site + ": the label values "
+                            + labels.softValues().stream().map(String::valueOf).collect(Collectors.joining(", "))
+                            + " look like the interpolated edges of a resized mask. Export the labels again without"
+                            + " smoothing, or map them with --label-map, such as 1-127=0,128-255=255."));
         }
         return warnings;
     }

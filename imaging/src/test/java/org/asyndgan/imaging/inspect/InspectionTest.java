@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SamplesTest;
 import org.asyndgan.imaging.dataset.TestImages;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +38,9 @@ class InspectionTest {
                 .isEqualTo(
                         "  cytology: 39 train, 9 test; 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
                                 + " pixels above 0");
-        assertThat(inspection.all()).last().isEqualTo("Site fluorescence-b has grey images, which are used as RGB.");
+        assertThat(inspection.all())
+                .last()
+                .isEqualTo("Site fluorescence-b has grey images, which are used as RGB. [grey-as-rgb]");
     }
 
     @Test
@@ -56,9 +60,9 @@ class InspectionTest {
 
         assertThat(inspect(root, LabelMapping.NONE).all())
                 .contains(
-                        "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores.",
+                        "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores. [shared-patients]",
                         "Site mercy has 2 training images, which is few for a discriminator; use --image-fit crop with"
-                                + " --image-views above 1.");
+                                + " --image-views above 1. [few-images]");
     }
 
     @Test
@@ -268,7 +272,7 @@ class InspectionTest {
         assertThat(inspection().all())
                 .contains(
                         "Site mercy: 1 of 4 labels have foreground along the whole border, unlike the others; if they are"
-                                + " inverted, export them again.");
+                                + " inverted, export them again. [inverted-labels]");
     }
 
     @Test
@@ -282,7 +286,7 @@ class InspectionTest {
         assertThat(inspection().all())
                 .contains("Site mercy: if the files starting with P0 belong to one patient, that patient is both in and"
                         + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
-                        + " patients together.");
+                        + " patients together. [similar-names]");
     }
 
     @Test
@@ -315,11 +319,11 @@ class InspectionTest {
                                 + " types (.npy 1), 1 outside images and labels",
                         "  Folders that are not sites: results",
                         "Site mercy: 1 images and labels are broken links and are skipped; fetch their content first,"
-                                + " for example with git annex get or dvc pull.",
+                                + " for example with git annex get or dvc pull. [broken-links]",
                         "Site mercy: 1 files have unsupported types (.npy 1) and are skipped; convert images"
-                                + " to PNG, TIFF or NIfTI.",
+                                + " to PNG, TIFF or NIfTI. [skipped-files]",
                         "Site mercy: 1 folders inside images and labels are not searched; move their files up and"
-                                + " give them unique names.");
+                                + " give them unique names. [skipped-files]");
     }
 
     @Test
@@ -337,13 +341,13 @@ class InspectionTest {
         sharpSite("mercy", 10, 255);
         sharpSite("st-mary", 90, 1);
 
-        assertThatThrownBy(() -> inspection().requireAccepted(false, "--ignore-warnings"))
+        assertThatThrownBy(() -> inspection().requireAccepted(Set.of(WarningCode.SHARED_MASKS)))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage("The data set can be used, but scores would be unreliable: Sites mercy and st-mary have no"
                         + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, remap"
-                        + " them with --label-map, such as st-mary:1=255. Fix that, or continue with"
-                        + " --ignore-warnings. (ADG-220)");
-        assertThatCode(() -> inspection().requireAccepted(true, "--ignore-warnings"))
+                        + " them with --label-map, such as st-mary:1=255. [label-values] Fix that or, if the data is right as it is, continue with"
+                        + " --accept label-values. (ADG-220)");
+        assertThatCode(() -> inspection().requireAccepted(WarningCode.parse(List.of("label-values"))))
                 .doesNotThrowAnyException();
     }
 

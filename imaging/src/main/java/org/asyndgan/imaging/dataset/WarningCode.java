@@ -1,0 +1,86 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The kinds of {@link Warning}. Users write them in lower case with hyphens, such as {@code shared-patients}. */
+public enum WarningCode {
+    BROKEN_LINKS(Severity.MINOR),
+    SKIPPED_FILES(Severity.MINOR),
+    SITE_NAME(Severity.MINOR),
+
+    SHARED_IMAGES(Severity.SERIOUS),
+    SHARED_MASKS(Severity.SERIOUS),
+    SHARED_PATIENTS(Severity.SERIOUS),
+    SIMILAR_NAMES(Severity.MINOR),
+    DUPLICATE_IMAGES(Severity.MINOR),
+    NO_TEST_CASES(Severity.MINOR),
+    FEW_IMAGES(Severity.MINOR),
+
+    VOLUME_FILES(Severity.MINOR),
+    MIXED_PLANES(Severity.MINOR),
+    MIXED_SIZES(Severity.MINOR),
+    CONSTANT_SITE(Severity.SERIOUS),
+    CONSTANT_IMAGES(Severity.MINOR),
+
+    UNNAMED_CHANNELS(Severity.MINOR),
+    GREY_AS_RGB(Severity.MINOR),
+    MISSING_CHANNEL(Severity.MINOR),
+    NO_SHARED_CHANNEL(Severity.SERIOUS),
+    UNTRAINED_CHANNEL(Severity.SERIOUS),
+
+    CLASS_NAMES(Severity.SERIOUS),
+    UNNAMED_LABELS(Severity.SERIOUS),
+    LABEL_VALUES(Severity.SERIOUS),
+    SMALL_LABELS(Severity.MINOR),
+    NO_FOREGROUND(Severity.SERIOUS),
+    NO_BACKGROUND(Severity.SERIOUS),
+    INVERTED_LABELS(Severity.MINOR),
+    BLURRED_LABELS(Severity.SERIOUS),
+    INSTANCE_IDS(Severity.SERIOUS),
+
+    ABSENT_CLASS(Severity.MINOR),
+    VOID_LABEL(Severity.SERIOUS);
+
+    public static final String HELP = "Starts despite the warnings with these codes, which inspect prints in brackets.";
+
+    private final Severity severity;
+
+    WarningCode(Severity severity) {
+        this.severity = severity;
+    }
+
+    /** Parses codes, or {@code all}; throws {@link IllegalArgumentException} for an unknown one. */
+    public static Set<WarningCode> parse(List<String> texts) {
+        Set<WarningCode> codes = EnumSet.noneOf(WarningCode.class);
+        for (String text : texts) {
+            List<WarningCode> matching = Stream.of(values())
+                    .filter(code -> text.equals("all") || code.toString().equals(text.strip()))
+                    .toList();
+            if (matching.isEmpty()) {
+                throw new IllegalArgumentException("--accept " + text
+                        + " is not a warning's code; those that stop a run are "
+                        + Stream.of(values()).filter(WarningCode::isSerious).toList());
+            }
+            codes.addAll(matching);
+        }
+        return codes;
+    }
+
+    boolean isSerious() {
+        return severity == Severity.SERIOUS;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private enum Severity {
+        MINOR,
+        SERIOUS
+    }
+}
