@@ -11,7 +11,8 @@ public final class LabelOptions {
             names = "--label-map",
             paramLabel = "RULE",
             split = ",",
-            description = "Maps label values, such as 255=1 or 1-65535=1 (a range); SITE:255=1 for one site.")
+            description =
+                    "Maps label values, such as 255=1 or 1-65535=1 (a range); SITE:255=1 for one site. What is not annotated: 3=ignore (pixels), empty=ignore (slices), 2=unlabelled (a class).")
     List<String> rules = List.of();
 
     public LabelMapping mapping() {

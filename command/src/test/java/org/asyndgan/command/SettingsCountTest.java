@@ -31,8 +31,8 @@ class SettingsCountTest {
             "tensorboard");
 
     @Test
-    void aRunHas47() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(47);
+    void aRunHas48() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(48);
     }
 
     /** A name that several parties have, such as labelMap, counts once. */

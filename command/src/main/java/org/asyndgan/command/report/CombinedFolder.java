@@ -27,6 +27,7 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.volume.Slices;
 
 /** Writes a hospital's own cases together with the synthetic ones as one nnU-Net data set, for the owner only. */
@@ -47,6 +48,7 @@ public final class CombinedFolder {
     private final RunSettings run;
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Integer> missingChannels = new TreeMap<>();
+    private boolean hasIgnored;
 
     public CombinedFolder(SyntheticFolder synthetic) {
         this.synthetic = synthetic;
@@ -90,7 +92,7 @@ public final class CombinedFolder {
             report(site);
         }
         try (var labels = Files.list(folder.resolve("labelsTr"))) {
-            SyntheticFolder.describe(folder, run, (int) labels.count());
+            SyntheticFolder.describe(folder, run, (int) labels.count(), hasIgnored);
         }
         Files.copy(synthetic.path().resolve("README.md"), folder.resolve("SYNTHETIC.md"));
         Files.writeString(folder.resolve("README.md"), README.formatted(run.name()) + String.join("\n", lines) + "\n");
@@ -116,7 +118,7 @@ public final class CombinedFolder {
 
     private void write(CaseWriter writer, String name, LoadedCase loaded) throws IOException {
         Scan scan = loaded.scan();
-        LabelMap classes = loaded.classes(run.classTable());
+        LabelMap classes = withIgnoreLabel(loaded);
         int[] positions = scan.positionsOf(run.dataset());
         for (int c = 0; c < positions.length; c++) {
             if (positions[c] < 0) {
@@ -143,6 +145,21 @@ public final class CombinedFolder {
                     size.of(classes.slice(z, scan.height())),
                     run.isRgb());
         }
+    }
+
+    /** Gives nnU-Net's ignore label, which must be the highest, to every pixel whose class is not certain. */
+    private LabelMap withIgnoreLabel(LoadedCase loaded) {
+        LabelMap classes = loaded.classes(run.classTable());
+        Unlabelled open = loaded.unlabelled(run.classTable()).withHostsUnknown(classes);
+        if (open.isEmpty()) {
+            return classes;
+        }
+        hasIgnored = true;
+        return LabelMap.generate(
+                classes.height(),
+                classes.width(),
+                classes.classes() + 1,
+                p -> open.isUnknown(p) ? classes.classes() : classes.at(p));
     }
 
     private float[][] background(Slices grid, int channel) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -192,7 +194,11 @@ public record SyntheticFolder(Path path) {
                 FolderTree.remove(partial);
                 AtomicFile.write(origin, file -> Files.writeString(file, identity));
             }
-            describe(partial, run, writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run));
+            describe(
+                    partial,
+                    run,
+                    writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run),
+                    /* hasIgnored= */ false);
             try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
                 for (TrainingSample sample : samples.samples()) {
                     out.write(SampleFile.encode(sample));
@@ -265,14 +271,18 @@ public record SyntheticFolder(Path path) {
     }
 
     /** Writes {@code dataset.json}. nnU-Net treats a channel as Hounsfield units if and only if it is named CT. */
-    static void describe(Path folder, RunSettings run, int trainingCases) throws IOException {
+    static void describe(Path folder, RunSettings run, int trainingCases, boolean hasIgnored) throws IOException {
         Map<Integer, String> channels = new TreeMap<>();
         for (Modality channel : run.image().modalities()) {
             String name = channel.name().equalsIgnoreCase("CT") ? "CT_scaled" : channel.name();
             channels.put(channels.size(), channel.isCt() && run.dataset().hasVolumes() ? "CT" : name);
         }
         NnUNetLabels labels = NnUNetLabels.of(run);
-        new DatasetJson(channels, labels.labels()).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
+        Map<String, List<Integer>> values = new LinkedHashMap<>(labels.labels());
+        if (hasIgnored) {
+            values.put(LabelMapping.IGNORE, List.of(run.image().labels().size()));
+        }
+        new DatasetJson(channels, values).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
     }
 
     /** Fails with ADG-712 unless the folder is missing or empty. */

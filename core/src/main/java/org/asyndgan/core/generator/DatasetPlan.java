@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
@@ -40,24 +41,30 @@ public final class DatasetPlan {
     DatasetPlan(RunSettings run, MaskLibrary library, Map<SiteId, Double> shares, Runnable progress) {
         this.run = run;
         this.library = library;
+        Map<SiteId, List<SharedCase>> shared = new TreeMap<>();
         for (SiteId site : shares.keySet()) {
-            List<CaseMask> volumes = run.asksForVolumes() ? library.volumes(site) : List.of();
-            real.put(site, volumes.stream().anyMatch(volume -> volume.depth() > 1) ? volumes : List.of());
+            List<SharedCase> volumes = run.asksForVolumes() ? library.volumes(site) : List.of();
+            shared.put(site, volumes.stream().anyMatch(volume -> volume.mask().depth() > 1) ? volumes : List.of());
         }
-        this.hasVolumes = !real.isEmpty()
-                && (real.values().stream().noneMatch(List::isEmpty)
-                        || real.get(lender()).size() >= MIN_LENT_VOLUMES);
-        List<SiteId> unordered =
-                real.keySet().stream().filter(site -> real.get(site).isEmpty()).toList();
+        List<SiteId> unordered = shared.keySet().stream()
+                .filter(site -> shared.get(site).isEmpty())
+                .toList();
+        this.hasVolumes = !shared.isEmpty()
+                && (unordered.isEmpty()
+                        || shared.values().stream().anyMatch(cases -> cases.size() >= MIN_LENT_VOLUMES));
+        if (!hasVolumes) {
+            shared.replaceAll((site, none) -> library.singles(site));
+        }
+        var complete = new CompleteMasks(run, shared);
+        shared.keySet().forEach(site -> real.put(site, complete.of(site)));
+        complete.warning().ifPresent(warnings::add);
         if (run.asksForVolumes() && !unordered.isEmpty()) {
             warnings.add("Warning: the sites " + unordered + " shared no slice order, so "
                     + (hasVolumes
-                            ? "their cases have the shapes of " + lender()
+                            ? "their cases have the shapes of "
+                                    + lenders().stream().map(SiteId::slug).collect(Collectors.joining(", "))
                             : "the data set has unrelated slices instead of volumes")
                     + ".");
-        }
-        if (!hasVolumes) {
-            real.replaceAll((site, none) -> library.singles(site));
         }
         plan(quotas(shares));
         this.masks =
@@ -83,7 +90,7 @@ public final class DatasetPlan {
         return masks;
     }
 
-    /** Says what follows from a withheld slice order. */
+    /** Says what follows from a withheld slice order or from partial labels. */
     List<String> warnings() {
         return warnings;
     }
@@ -168,21 +175,30 @@ public final class DatasetPlan {
         }
     }
 
-    /** Gives a site that withholds its slice order the shapes of another. Its style can only be used if they have bodies like its own. */
+    /** Gives a site without usable masks the shapes of others. Its style can only be used if they have bodies like its own. */
     private void borrow(SiteId site, int count) {
-        SiteId lender = lender();
-        templates.addAll(choose(lender, count, site));
-        styles.addAll(
-                Collections.nCopies(count, library.hasBodies(site) && !library.hasBodies(lender) ? lender : site));
+        int remaining = count;
+        int cases =
+                lenders().stream().mapToInt(lender -> real.get(lender).size()).sum();
+        for (SiteId lender : lenders()) {
+            int lent = (int) ((long) remaining * real.get(lender).size() / cases);
+            templates.addAll(choose(lender, lent, site));
+            styles.addAll(
+                    Collections.nCopies(lent, library.hasBodies(site) && !library.hasBodies(lender) ? lender : site));
+            remaining -= lent;
+            cases -= real.get(lender).size();
+        }
     }
 
-    /** The largest site with enough volumes, preferably with bodies. */
-    private SiteId lender() {
-        return Collections.max(
-                real.keySet(),
-                Comparator.comparing((SiteId site) -> real.get(site).size() >= MIN_LENT_VOLUMES)
-                        .thenComparing(library::hasBodies)
-                        .thenComparing(library::count));
+    /** The sites with enough cases, preferably with bodies. */
+    private List<SiteId> lenders() {
+        Comparator<SiteId> suitability = Comparator.comparing(
+                        (SiteId site) -> Math.min(real.get(site).size(), MIN_LENT_VOLUMES))
+                .thenComparing(library::hasBodies);
+        SiteId best = Collections.max(real.keySet(), suitability);
+        return real.keySet().stream()
+                .filter(site -> suitability.compare(site, best) == 0)
+                .toList();
     }
 
     /** Takes a site's cases in a random order and orientation, each once per round. */
@@ -212,14 +228,18 @@ public final class DatasetPlan {
             long start = Math.round(casesSoFar);
             casesSoFar += shares.get(site)
                     * samples
-                    / (hasVolumes ? meanDepth(real.get(site).isEmpty() ? lender() : site) : 1);
+                    / (hasVolumes ? meanDepth(real.get(site).isEmpty() ? lenders() : List.of(site)) : 1);
             quotas.put(site, (int) Math.max(hasVolumes ? 1 : 0, Math.round(casesSoFar) - start));
         }
         return quotas;
     }
 
-    private double meanDepth(SiteId site) {
-        return real.get(site).stream().mapToInt(CaseMask::depth).average().orElseThrow();
+    private double meanDepth(List<SiteId> sites) {
+        return sites.stream()
+                .flatMap(site -> real.get(site).stream())
+                .mapToInt(CaseMask::depth)
+                .average()
+                .orElseThrow();
     }
 
     /** A real case that a synthetic one follows, and its orientation. */

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class MaskLibrary {
     private static final long MAX_PIXELS = MAX_MASKS * 512L * 512;
 
     /** Room for all fields of a header except the characters of its id. */
-    private static final int HEADER_BYTES = 56;
+    private static final int HEADER_BYTES = 56 + LabelMap.MAX_CLASSES / Byte.SIZE;
 
     /** A longer series of slices is divided, which bounds the memory and work for one case. */
     private static final int MAX_DEPTH = 2048;
@@ -237,13 +238,13 @@ public final class MaskLibrary {
     }
 
     /** Returns a view of a member's masks in which each is a case of its own. */
-    List<CaseMask> singles(SiteId site) {
+    List<SharedCase> singles(SiteId site) {
         int[] inUse = of(site).inUse;
-        return new LazyList<>(inUse.length, index -> new CaseMask(List.of(packed(inUse[index]))));
+        return new LazyList<>(inUse.length, index -> caseOf(List.of(inUse[index])));
     }
 
     /** Returns a view of a member's volumes at the run's slice spacing; empty if it has not shared the slice order. */
-    List<CaseMask> volumes(SiteId site) {
+    List<SharedCase> volumes(SiteId site) {
         Map<Long, Map<Integer, Integer>> slotsByVolume = new TreeMap<>();
         for (int slot : of(site).inUse) {
             header(slot).slice().ifPresent(slice -> slotsByVolume
@@ -254,15 +255,18 @@ public final class MaskLibrary {
                 MAX_DEPTH, MAX_CASE_VOXELS / run.image().size() / run.image().size());
         List<List<Integer>> volumes = new ArrayList<>();
         for (Map<Integer, Integer> byIndex : slotsByVolume.values()) {
-            List<Integer> slots = List.copyOf(byIndex.values());
+            List<Integer> slots = Resize.withoutGaps(byIndex);
             double spacing = header(slots.get(0)).slice().orElseThrow().spacing();
             volumes.addAll(CentralGenerator.partition(
                     Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
         }
-        return new LazyList<>(
-                volumes.size(),
-                index -> new CaseMask(
-                        volumes.get(index).stream().map(this::packed).toList()));
+        return new LazyList<>(volumes.size(), index -> caseOf(volumes.get(index)));
+    }
+
+    private SharedCase caseOf(List<Integer> slots) {
+        BitSet incomplete = new BitSet();
+        slots.forEach(slot -> incomplete.or(header(slot).incomplete()));
+        return new SharedCase(new CaseMask(slots.stream().map(this::packed).toList()), incomplete);
     }
 
     /** Stores new masks of the run's shape beside the shared ones, and returns a view of them. */
@@ -289,6 +293,9 @@ public final class MaskLibrary {
         bytes.putInt(mask.patch().top())
                 .putInt(mask.patch().left())
                 .putInt(mask.patch().side());
+        BitSet incomplete = new BitSet();
+        mask.incomplete().forEach(incomplete::set);
+        Arrays.stream(Arrays.copyOf(incomplete.toLongArray(), 2)).forEach(bytes::putLong);
         mask.slice().ifPresent(slice -> bytes.putInt(1)
                 .putLong(slice.volume())
                 .putInt(slice.index())
@@ -307,6 +314,7 @@ public final class MaskLibrary {
                 bytes.getInt(),
                 bytes.getInt(),
                 new Crop(bytes.getInt(), bytes.getInt(), bytes.getInt()),
+                BitSet.valueOf(new long[] {bytes.getLong(), bytes.getLong()}),
                 bytes.getInt() == 0
                         ? Optional.empty()
                         : Optional.of(new SlicePosition(bytes.getLong(), bytes.getInt(), bytes.getDouble())),
@@ -319,7 +327,14 @@ public final class MaskLibrary {
     }
 
     private record Header(
-            long offset, int height, int width, int classes, Crop patch, Optional<SlicePosition> slice, String id) {}
+            long offset,
+            int height,
+            int width,
+            int classes,
+            Crop patch,
+            BitSet incomplete,
+            Optional<SlicePosition> slice,
+            String id) {}
 
     /** The index of one site's masks. */
     private static final class SiteMasks {

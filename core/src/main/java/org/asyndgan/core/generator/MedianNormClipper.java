@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * Clips each gradient to a multiple of the sites' median norm. Since the {@link FairScheduler} limits the number of a
  * site's gradients, this limits a hostile site's summed influence.
  *
- * <p>A site's level is the median norm of its recent gradients. With m the median level of n sites, a gradient of
+ * <p>A site's level is the median norm of its recent nonzero gradients. With m the median level of n sites, a gradient of
  * norm g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2). Among equal shares, one opposing site thus has
  * at most half the combined weight of the others. A minority of sites cannot move m. With fewer than three sites
  * nothing is clipped. The norms come from the journal, so a restart changes nothing.
@@ -25,9 +25,10 @@ record MedianNormClipper(double median, int sites) {
                 .filter(Member::isTrusted)
                 .map(member -> member.contribution().norms())
                 .filter(norms -> !norms.isEmpty())
-                .map(norms -> lowerMedian(norms.stream()))
+                // A patch without annotated pixels has no gradient.
+                .map(norms -> lowerMedian(norms.stream().filter(norm -> norm > 0)))
                 .toList();
-        return new MedianNormClipper(levels.isEmpty() ? 0 : lowerMedian(levels.stream()), levels.size());
+        return new MedianNormClipper(lowerMedian(levels.stream()), levels.size());
     }
 
     /** Returns the clipping factor in [0, 1]; 0 only if most sites' gradients are 0. */
@@ -38,6 +39,6 @@ record MedianNormClipper(double median, int sites) {
 
     private static double lowerMedian(Stream<Double> values) {
         List<Double> sorted = values.sorted().toList();
-        return sorted.get((sorted.size() - 1) / 2);
+        return sorted.isEmpty() ? 0 : sorted.get((sorted.size() - 1) / 2);
     }
 }

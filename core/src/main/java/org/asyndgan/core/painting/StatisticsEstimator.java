@@ -46,6 +46,9 @@ public final class StatisticsEstimator {
         samples.get().forEachOrdered(sample -> {
             LabelMap labels = sample.labels();
             for (int p = 0; p < labels.size(); p++) {
+                if (sample.unlabelled().isUnknown(p)) {
+                    continue;
+                }
                 pixels[labels.at(p)]++;
                 for (int c = 0; c < channels; c++) {
                     means[labels.at(p)][c] += sample.image().at(c * labels.size() + p);
@@ -58,17 +61,19 @@ public final class StatisticsEstimator {
                 one.meansByPatient.put(patients, means[one.index]);
             }
         }
-        samples.get().forEachOrdered(sample -> addTexture(sample.image(), sample.labels(), pixels, means));
+        samples.get().forEachOrdered(sample -> addTexture(sample, pixels, means));
         patients++;
     }
 
-    private void addTexture(FloatTensor image, LabelMap labels, long[] pixels, double[][] means) {
+    private void addTexture(TrainingSample sample, long[] pixels, double[][] means) {
+        FloatTensor image = sample.image();
+        LabelMap labels = sample.labels();
         int plane = labels.size();
         int lag = Math.max(1, labels.width() / LAGS_PER_SIDE);
         double[] deviation = new double[channels];
         for (int p = 0; p < plane; p++) {
             int k = labels.at(p);
-            if (pixels[k] < MIN_PIXELS) {
+            if (pixels[k] < MIN_PIXELS || sample.unlabelled().isUnknown(p)) {
                 continue;
             }
             ClassSums sums = classes.get(k);
@@ -77,7 +82,9 @@ public final class StatisticsEstimator {
                 deviation[c] = image.at(c * plane + p) - means[k][c];
             }
             sums.texture.add(weight, deviation);
-            if (p % labels.width() >= lag && labels.at(p - lag) == k) {
+            if (p % labels.width() >= lag
+                    && labels.at(p - lag) == k
+                    && !sample.unlabelled().isUnknown(p - lag)) {
                 sums.laggedWeight += weight;
                 sums.laggedPatients.set(patients);
                 for (int c = 0; c < channels; c++) {

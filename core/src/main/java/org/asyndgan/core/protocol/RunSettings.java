@@ -355,6 +355,9 @@ public record RunSettings(
                             "Distance between the slices of synthetic volumes in mm, for which sites share their slices' order; 0 gives unrelated slices")
                     double sliceSpacing,
             @Help("Condition the generator on each slice's body mask, which sites then share") boolean body,
+            @Help(
+                            "Also learn the background from cases in which it hides unlabelled classes; for runs in which no site labels all")
+                    boolean mixedBackground,
             @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
             @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
             @Help("Typical shorter side of the real pictures in pixels, to which the data set is scaled; 0 if unknown")

@@ -1,6 +1,7 @@
 package org.asyndgan.core.protocol;
 
 import java.util.Optional;
+import java.util.Set;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
@@ -11,8 +12,23 @@ import org.asyndgan.imaging.image.PackedLabels;
  * @param id unique in the run; reveals nothing about the file or patient without the site's secret
  * @param patch the part of the mask that is used in training, chosen by the site
  * @param slice empty for a picture, or if the site withholds the order of its slices
+ * @param incomplete the classes that the real image may show where the mask does not have them
  */
-public record SharedMask(SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice) {
+public record SharedMask(
+        SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice, Set<Integer> incomplete) {
+
+    public SharedMask {
+        if (incomplete.stream().anyMatch(k -> k < 1 || k >= labels.classes())) {
+            throw new IllegalArgumentException(
+                    "The incomplete classes of a mask must be from 1 to " + (labels.classes() - 1));
+        }
+        incomplete = Set.copyOf(incomplete);
+    }
+
+    /** Creates a fully annotated mask. */
+    public SharedMask(SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice) {
+        this(site, id, labels, patch, slice, Set.of());
+    }
 
     /** Creates the mask of a picture that is trained on whole. */
     public SharedMask(SiteId site, String id, LabelMap labels) {

@@ -182,7 +182,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             int from = random.nextInt(channels) * height * width;
             Arrays.fill(values, from, from + height * width, -1);
         }
-        return new TrainingSample(FloatTensor.adopt(values, sample.image().shape()), warped.labels());
+        return warped.withImage(FloatTensor.adopt(values, sample.image().shape()));
     }
 
     private TrainingSample warped(TrainingSample sample, SplittableRandom random) {
@@ -203,7 +203,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         if (displaces) {
             warp.displace(magnitude(Kind.ELASTIC) * Math.min(height, width), random);
         }
-        return new TrainingSample(warp.of(sample.image()), warp.of(sample.labels()));
+        return sample.transformed(warp::of, warp::of);
     }
 
     private boolean isApplied(Kind kind, SplittableRandom random) {

@@ -23,6 +23,7 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.SegmentationScorer;
 import org.asyndgan.nn.architecture.DiceCeLoss;
+import org.asyndgan.nn.architecture.MarginalLoss;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -136,7 +137,10 @@ public final class SegmentationTraining implements AutoCloseable {
                 .mapToObj(row -> sampleAt(step * size + row))
                 .toList();
         FloatTensor logits = network.forward(FloatTensor.stack(images(batch)));
-        DiceCeLoss.Result loss = DiceCeLoss.evaluate(logits, classesOfPixels(batch));
+        DiceCeLoss.Result loss = MarginalLoss.evaluate(
+                logits,
+                classesOfPixels(batch),
+                batch.stream().map(sample -> sample.unlabelled().hosts()).toList());
         network.parameters().zeroGradients();
         network.accumulateGradients(loss.gradient());
         optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
@@ -184,7 +188,7 @@ public final class SegmentationTraining implements AutoCloseable {
                     Crop.around(sample.labels(), position % 3 == 0 ? 1 : 0, run.uNetPatchSize(), random));
         }
         Dihedral symmetry = run.image().symmetry().sample(random);
-        return augmentation.of(new TrainingSample(symmetry.of(sample.image()), symmetry.of(sample.labels())), random);
+        return augmentation.of(sample.transformed(symmetry::of, symmetry::of), random);
     }
 
     private void keepIfBest() {
@@ -295,7 +299,7 @@ public final class SegmentationTraining implements AutoCloseable {
         List<LabelMap> found = predict(images(truth));
         SegmentationScorer scorer = TestSet.scorer(run, 0);
         for (int i = 0; i < found.size(); i++) {
-            scorer.add("", truth.get(i).labels(), found.get(i), 1, new double[] {1, 1, 1});
+            scorer.add("", truth.get(i).labels(), truth.get(i).unlabelled(), found.get(i), 1, new double[] {1, 1, 1});
         }
         return scorer.score().dice();
     }
@@ -306,8 +310,10 @@ public final class SegmentationTraining implements AutoCloseable {
 
     private static int[] classesOfPixels(List<TrainingSample> batch) {
         return batch.stream()
-                .map(TrainingSample::labels)
-                .flatMapToInt(labels -> IntStream.range(0, labels.size()).map(labels::at))
+                .flatMapToInt(sample -> IntStream.range(0, sample.labels().size())
+                        .map(p -> sample.unlabelled().isUnknown(p)
+                                ? DiceCeLoss.IGNORED
+                                : sample.labels().at(p)))
                 .toArray();
     }
 

@@ -42,6 +42,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
                 alone.add(
                         files.group(),
                         loaded.classes(run.classTable()),
+                        loaded.unlabelled(run.classTable()),
                         segmenter.predict(scan),
                         scan.slices(),
                         scan.spacing());

@@ -44,7 +44,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     }
 
     TrainingSample apply(TrainingSample sample) {
-        return new TrainingSample(image(sample.image()), labels(sample.labels()));
+        return sample.transformed(this::image, this::labels);
     }
 
     FloatTensor image(FloatTensor image) {

@@ -9,24 +9,29 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 
-/** Masks and images as the input tensors of D and its loss. */
+/** Masks and images as the input tensors of D and its loss. An unknown pixel is blank, has no class, and gets no gradient. */
 public final class DiscriminatorInput {
 
     private final FloatTensor masks;
     private final NamedTensors tensors;
     private final DiscriminatorArchitecture architecture;
     private final List<DiscriminatorAugmentation> changes;
+    private final List<Unlabelled> unlabelled;
 
     private DiscriminatorInput(RunSettings run, List<TrainingSample> samples, List<DiscriminatorAugmentation> changes) {
-        FloatTensor images = stack(samples.stream().map(TrainingSample::image));
-        this.masks = stack(samples.stream().map(sample -> sample.labels().oneHot()));
+        FloatTensor images =
+                stack(samples.stream().map(sample -> sample.unlabelled().blanked(sample.image(), -1)));
+        this.masks = stack(samples.stream()
+                .map(sample -> sample.unlabelled().blanked(sample.labels().oneHot(), 0)));
         this.architecture = run.discriminatorNetwork();
         this.tensors = architecture.inputs(masks, images);
         this.changes = changes;
+        this.unlabelled = samples.stream().map(TrainingSample::unlabelled).toList();
     }
 
     /** Wraps real samples unchanged, because {@link RealSamples} has already augmented them. */
@@ -65,12 +70,15 @@ public final class DiscriminatorInput {
         return toImages(architecture.imageGradient(network, outputGradients));
     }
 
-    /** Backpropagates through the augmentation. */
+    /** Backpropagates through the blanking and the augmentation. */
     FloatTensor toImages(FloatTensor ofImages) {
-        return changes.isEmpty()
-                ? ofImages
-                : stack(IntStream.range(0, changes.size())
-                        .mapToObj(i -> changes.get(i).backward(ofImages.row(i))));
+        if (changes.isEmpty() && unlabelled.stream().allMatch(Unlabelled::isEmpty)) {
+            return ofImages;
+        }
+        return stack(IntStream.range(0, unlabelled.size()).mapToObj(i -> {
+            FloatTensor known = unlabelled.get(i).blanked(ofImages.row(i), 0);
+            return changes.isEmpty() ? known : changes.get(i).backward(known);
+        }));
     }
 
     private static FloatTensor stack(Stream<FloatTensor> rows) {

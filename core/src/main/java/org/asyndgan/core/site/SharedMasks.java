@@ -11,8 +11,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -39,9 +41,9 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.reference.TissueBands;
 
 /**
@@ -54,6 +56,10 @@ public final class SharedMasks {
 
     private static final int ID_BYTES = 16;
 
+    /** With a larger fraction of unknown pixels, any structure of a mask may be cut off. */
+    private static final double MAX_UNKNOWN = 0.1;
+
+    private final RunSettings run;
     private final SiteId site;
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
@@ -70,6 +76,7 @@ public final class SharedMasks {
      */
     public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, RunSettings run, Seed seed) {
         int viewsPerCase = run.image().views();
+        this.run = run;
         this.site = site;
         this.dataset = dataset;
         this.statistics = ClassStatistics.NONE;
@@ -80,7 +87,8 @@ public final class SharedMasks {
                 int first = dataset.firstSlice(caseIndex);
                 long window = seed.at((long) first * viewsPerCase + view).value();
                 LabelMap mask = dataset.mask(caseIndex, window);
-                Crop patch = patchOf(run, mask, seed.at("patch").at(number));
+                Unlabelled open = unknownToGan(dataset.unlabelled(caseIndex, window, whole()), mask);
+                Crop patch = annotatedPatch(mask, open, seed.at("patch").at(number));
                 addToTotals(mask, patch);
                 // Further views would show the centre the same volume again.
                 Optional<SlicePosition> slice =
@@ -91,12 +99,34 @@ public final class SharedMasks {
     }
 
     private SharedMasks(SharedMasks masks, SiteDataset dataset, ClassStatistics statistics) {
+        this.run = masks.run;
         this.site = masks.site;
         this.dataset = dataset;
         this.views.putAll(masks.views);
         this.statistics = statistics;
         this.pixels = masks.pixels;
         this.packedBytes = masks.packedBytes;
+    }
+
+    private Crop whole() {
+        return new Crop(0, 0, run.image().size());
+    }
+
+    /** A pixel that may show an unlabelled class would teach the generator to paint that class without its label. */
+    private Unlabelled unknownToGan(Unlabelled unlabelled, LabelMap mask) {
+        if (run.image().mixedBackground() || unlabelled.hosts().isEmpty()) {
+            return unlabelled;
+        }
+        return unlabelled.withHostsUnknown(run.image().body() ? BodyMask.removed(mask) : mask);
+    }
+
+    /** Replaces a patch that is mostly unknown by one around an annotated pixel. */
+    private Crop annotatedPatch(LabelMap mask, Unlabelled unlabelled, Seed seed) {
+        Crop patch = patchOf(run, mask, seed);
+        if (2 * unlabelled.transformed(patch::of).unknownPixels() <= patch.side() * patch.side()) {
+            return patch;
+        }
+        return Crop.around(unlabelled.pixelsOrNull().mapped(unknown -> 1 - unknown), 1, patch.side(), seed.random());
     }
 
     private void addToTotals(LabelMap mask, Crop patch) {
@@ -140,7 +170,7 @@ public final class SharedMasks {
         double spacing = BigDecimal.valueOf(dataset.sliceSpacing(image))
                 .round(new MathContext(3))
                 .doubleValue();
-        return new SlicePosition(volume, image - first, spacing);
+        return new SlicePosition(volume, dataset.sliceNumber(image), spacing);
     }
 
     /** Returns a copy that does not tell which slices form a volume. */
@@ -233,8 +263,23 @@ public final class SharedMasks {
         return new LazyList<>(ids.size(), i -> {
             View view = views.get(ids.get(i));
             return new SharedMask(
-                    site, ids.get(i), dataset.mask(view.caseIndex(), view.seed()), view.patch(), view.slice());
+                    site,
+                    ids.get(i),
+                    dataset.mask(view.caseIndex(), view.seed()),
+                    view.patch(),
+                    view.slice(),
+                    incompleteClasses(view));
         });
+    }
+
+    private Set<Integer> incompleteClasses(View view) {
+        Unlabelled open = dataset.unlabelled(view.caseIndex(), view.seed(), whole());
+        boolean isCut = open.unknownPixels()
+                > MAX_UNKNOWN * run.image().size() * run.image().size();
+        return IntStream.range(1, run.image().labels().size())
+                .filter(k -> isCut || open.hosts().containsKey(k))
+                .mapToObj(k -> run.image().body() ? k + BodyMask.BODY : k)
+                .collect(Collectors.toSet());
     }
 
     /** The total number of pixels in each of the K classes, over all patches. */
@@ -281,10 +326,18 @@ public final class SharedMasks {
     /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
     public List<TrainingSample> samplesOf(SyntheticBatch batch) {
         return IntStream.range(0, batch.size())
-                .mapToObj(row -> new TrainingSample(
+                .mapToObj(row -> sampleOf(
                         dataset.blanked(batch.images().row(row), -1),
-                        labels(batch.masks().get(row))))
+                        batch.masks().get(row)))
                 .toList();
+    }
+
+    private TrainingSample sampleOf(FloatTensor synthetic, MaskUse use) {
+        View view = views.get(use.mask());
+        LabelMap labels = labels(use);
+        Unlabelled open = dataset.unlabelled(view.caseIndex(), view.seed(), view.patch())
+                .transformed(new Dihedral(use.flip())::of);
+        return new TrainingSample(synthetic, labels, unknownToGan(open, labels));
     }
 
     /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */
@@ -292,7 +345,9 @@ public final class SharedMasks {
         View view = views.get(use.mask());
         TrainingSample sample = dataset.sample(view.caseIndex(), view.seed(), view.patch());
         Dihedral symmetry = new Dihedral(use.flip());
-        return new TrainingSample(EightBit.rounded(symmetry.of(sample.image())), symmetry.of(sample.labels()));
+        return new TrainingSample(sample.image(), sample.labels(), unknownToGan(sample.unlabelled(), sample.labels()))
+                .transformed(symmetry::of, symmetry::of)
+                .inEightBits();
     }
 
     private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}

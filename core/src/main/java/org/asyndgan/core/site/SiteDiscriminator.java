@@ -147,7 +147,7 @@ public final class SiteDiscriminator {
             network.parameters().zeroGradients();
             learn(DiscriminatorInput.real(run, real), /* isReal= */ true);
             List<TrainingSample> distorted = warmUp.distort(real, steps).stream()
-                    .map(sample -> new TrainingSample(masks.blanked(sample.image(), -1), sample.labels()))
+                    .map(sample -> sample.withImage(masks.blanked(sample.image(), -1)))
                     .toList();
             learn(DiscriminatorInput.real(run, distorted), /* isReal= */ false);
             descend();

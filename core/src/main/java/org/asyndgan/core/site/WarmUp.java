@@ -45,7 +45,7 @@ public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
             double flattened = values[i] + detail * (sample.image().at(i) - values[i]);
             values[i] = (float) (flattened + shifts[i / sample.labels().size()] + noise * random.nextGaussian());
         }
-        return new TrainingSample(
-                EightBit.rounded(FloatTensor.adopt(values, sample.image().shape())), sample.labels());
+        return sample.withImage(
+                EightBit.rounded(FloatTensor.adopt(values, sample.image().shape())));
     }
 }

@@ -121,6 +121,11 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
                     "The site lacks the channels " + dataset.missingChannels() + ", so nothing would train them in its"
                             + " own style. Use a run with --generator-site-code 0, in which all sites share one style.");
         }
+        if (dataset.lacksClasses() && run.generator().siteCode() > 0) {
+            throw new CodedException(
+                    ErrorCode.STYLE_WITHOUT_CHANNEL,
+                    "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with --generator-site-code 0.");
+        }
         if (!accepted.contains(WarningCode.CLASS_NAMES) && run.classTable().contradicts(folder.classNames())) {
             throw SettingsException.refused("The site's classes are " + folder.classNames() + ", but the run's are "
                     + new TreeMap<>(run.classTable().names())

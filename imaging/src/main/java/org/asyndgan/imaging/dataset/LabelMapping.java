@@ -1,65 +1,122 @@
 package org.asyndgan.imaging.dataset;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
  * Remaps label values before they become classes, such as {@code 255=1}.
  *
- * <p>It harmonises label conventions between sites and merges instance ids into one class.
+ * <p>It harmonises label conventions between sites and merges instance ids into one class. It also declares what is not annotated.
  *
  * @param rules the first match wins; unmatched values are unchanged
  */
-public record LabelMapping(List<Rule> rules) {
+public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
 
-    public static final LabelMapping NONE = new LabelMapping(List.of());
+    public static final LabelMapping NONE = new LabelMapping(List.of(), List.of());
+
+    /** The name of nnU-Net's label for pixels that are not annotated. */
+    public static final String IGNORE = "ignore";
+
+    private static final int IGNORED = -1;
 
     private static final int MAX_VALUE = 65_535;
-    private static final Pattern RULE = Pattern.compile("(?:([^:=]+):)?(\\d{1,5})(?:-(\\d{1,5}))?=(\\d{1,5})");
+    private static final Pattern RULE = Pattern.compile("(?:([^:=]+):)?(\\d{1,5})(?:-(\\d{1,5}))?=(\\d{1,5}|ignore)");
 
     public LabelMapping {
         rules = List.copyOf(rules);
+        partial = List.copyOf(partial);
     }
 
     /**
      * Parses rules such as {@code 255=1}, {@code mercy:255=1} for one site, or {@code 1-65535=1} for a range.
+     * {@code 3=ignore}, {@code empty=ignore} and {@code 2=unlabelled} declare pixels, slices and classes as not annotated.
      *
      * @throws IllegalArgumentException if a rule is malformed
      */
     public static LabelMapping parse(List<String> texts) {
         List<Rule> rules = new ArrayList<>();
+        List<PartialLabels> partial = new ArrayList<>();
         for (String text : texts) {
+            Optional<PartialLabels> declared = PartialLabels.parse(text.strip());
+            if (declared.isPresent()) {
+                partial.add(declared.get());
+                continue;
+            }
             Matcher parts = RULE.matcher(text.strip());
             if (!parts.matches()) {
-                throw new IllegalArgumentException("\"" + text + "\" is not a valid --label-map rule; use VALUE=CLASS,"
-                        + " such as 255=1, FROM-TO=CLASS for a range, and the prefix SITE: for a single site");
+                throw new IllegalArgumentException(
+                        "\"" + text + "\" is not a valid --label-map rule; use VALUE=CLASS,"
+                                + " such as 255=1, FROM-TO=CLASS for a range, VALUE=ignore, empty=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
             }
             int from = Integer.parseInt(parts.group(2));
             rules.add(new Rule(
                     parts.group(1) == null ? "" : parts.group(1),
                     from,
                     parts.group(3) == null ? from : Integer.parseInt(parts.group(3)),
-                    Integer.parseInt(parts.group(4))));
+                    parts.group(4).equals(IGNORE) ? IGNORED : Integer.parseInt(parts.group(4))));
         }
-        return new LabelMapping(rules);
+        return new LabelMapping(rules, partial);
     }
 
     /** The rules that apply to a site. */
     LabelMapping of(String site) {
-        return new LabelMapping(rules.stream()
-                .filter(rule -> rule.site().isEmpty() || rule.site().equals(site))
-                .map(rule -> new Rule("", rule.from(), rule.to(), rule.becomes()))
-                .toList());
+        return new LabelMapping(
+                rules.stream()
+                        .filter(rule -> rule.site().isEmpty() || rule.site().equals(site))
+                        .map(rule -> new Rule("", rule.from(), rule.to(), rule.becomes()))
+                        .toList(),
+                partial.stream()
+                        .filter(rule -> rule.site().isEmpty() || rule.site().equals(site))
+                        .map(rule -> new PartialLabels("", rule.value(), rule.host()))
+                        .toList());
+    }
+
+    /** Returns a mapping that also ignores a value, unless a rule names just that value. */
+    LabelMapping ignoring(int value) {
+        if (rules.stream().anyMatch(rule -> rule.from() == value && rule.to() == value)) {
+            return this;
+        }
+        return new LabelMapping(
+                Stream.concat(Stream.of(new Rule("", value, value, IGNORED)), rules.stream())
+                        .toList(),
+                partial);
+    }
+
+    /** Whether a value in a label file marks pixels that are not annotated. */
+    boolean ignores(int value) {
+        return target(value) == IGNORED;
+    }
+
+    /** The positions that are not annotated in a label [slices · H, W] with its original values. */
+    BitSet ignored(RawImage label, int slices) {
+        boolean skipsEmpty = partial.stream().anyMatch(rule -> rule.value() == 0);
+        BitSet ignored = skipsEmpty ? DrawnSlices.skipped(apply(label), slices) : new BitSet();
+        if (rules.stream().anyMatch(rule -> rule.becomes() == IGNORED)) {
+            IntStream.range(0, label.size()).filter(p -> ignores(label.at(p))).forEach(ignored::set);
+        }
+        return ignored;
+    }
+
+    /** The values that are not annotated in the cases that lack them, each with the value that its pixels then have. */
+    public Map<Integer, Integer> hosts() {
+        Map<Integer, Integer> hosts = new TreeMap<>();
+        partial.stream().filter(rule -> rule.value() > 0).forEach(rule -> hosts.putIfAbsent(rule.value(), rule.host()));
+        return hosts;
     }
 
     /** The sites that have site-specific rules. */
     List<String> sites() {
-        return rules.stream()
-                .map(Rule::site)
+        return Stream.concat(rules.stream().map(Rule::site), partial.stream().map(PartialLabels::site))
                 .filter(site -> !site.isEmpty())
                 .distinct()
                 .toList();
@@ -79,8 +136,12 @@ public record LabelMapping(List<Rule> rules) {
         return RawImage.grey(label.height(), label.width(), largest > 255 ? 16 : 8, p -> becomes[label.at(p)]);
     }
 
-    /** Returns the mapped value. */
+    /** Returns the mapped value; 0 for one that is ignored. */
     public int becomes(int value) {
+        return Math.max(0, target(value));
+    }
+
+    private int target(int value) {
         for (Rule rule : rules) {
             if (value >= rule.from() && value <= rule.to()) {
                 return rule.becomes();
@@ -92,7 +153,9 @@ public record LabelMapping(List<Rule> rules) {
     /** Returns the rules in command-line syntax. */
     @Override
     public String toString() {
-        return rules.stream().map(Rule::toString).collect(Collectors.joining(","));
+        return Stream.concat(rules.stream(), partial.stream())
+                .map(Object::toString)
+                .collect(Collectors.joining(","));
     }
 
     /**
@@ -111,7 +174,8 @@ public record LabelMapping(List<Rule> rules) {
 
         @Override
         public String toString() {
-            return (site.isEmpty() ? "" : site + ":") + from + (from == to ? "" : "-" + to) + "=" + becomes;
+            return (site.isEmpty() ? "" : site + ":") + from + (from == to ? "" : "-" + to) + "="
+                    + (becomes == IGNORED ? IGNORE : becomes);
         }
     }
 }

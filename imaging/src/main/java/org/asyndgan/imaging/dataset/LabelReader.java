@@ -93,6 +93,10 @@ public final class LabelReader {
      *     differs from the site's, ADG-217 if it is a JPEG
      */
     public RawImage numbers(StoredImage label, Path file) {
+        return mapping.apply(unmapped(label, file));
+    }
+
+    RawImage unmapped(StoredImage label, Path file) {
         if (label.isLossy()) {
             throw new DatasetException(
                     ErrorCode.LOSSY_LABEL,
@@ -110,7 +114,7 @@ public final class LabelReader {
         requireHarmlessAlpha(label, file);
         RawImage numbers = label.numbers(isByIndex());
         if (table.isPresent()) {
-            return mapping.apply(table.get().apply(numbers, file));
+            return table.get().apply(numbers, file);
         }
         if (numbers.channels() != 1) {
             throw new DatasetException(
@@ -119,7 +123,7 @@ public final class LabelReader {
                             + " with a palette.");
         }
         label.palette().ifPresent(palette -> requireSamePalette(palette, numbers, file));
-        return mapping.apply(numbers);
+        return numbers;
     }
 
     private static void requireHarmlessAlpha(StoredImage label, Path file) {

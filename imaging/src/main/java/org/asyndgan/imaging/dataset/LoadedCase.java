@@ -1,5 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
@@ -7,16 +10,26 @@ import org.asyndgan.imaging.file.Orientation;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
  * A decoded case at native resolution.
  *
  * @param label the label values, not class indices, with the slices of a volume stacked: [slices · H, W]
+ * @param ignored the positions in the label that are not annotated; their value is 0
+ * @param hosts the values that are not annotated in this case, each with the value that its pixels have instead
  * @param isTurned whether an EXIF orientation was applied to either file
  * @param isWhiteZero whether the label is a WhiteIsZero TIFF
  */
-public record LoadedCase(CaseFiles file, Scan scan, RawImage label, boolean isTurned, boolean isWhiteZero) {
+public record LoadedCase(
+        CaseFiles file,
+        Scan scan,
+        RawImage label,
+        BitSet ignored,
+        Map<Integer, Integer> hosts,
+        boolean isTurned,
+        boolean isWhiteZero) {
 
     /**
      * Decodes the image and the label.
@@ -36,13 +49,28 @@ public record LoadedCase(CaseFiles file, Scan scan, RawImage label, boolean isTu
             RawImage label = scan.volume()
                     .orElseThrow()
                     .labels(file.label(), site.description().classes());
-            return new LoadedCase(file, scan, site.labelMapping().apply(label), false, false);
+            return mapped(site, file, scan, label, false, false);
         }
         requireSameSize(file);
         Scan scan = Scan.read(file.scan(), plane);
         StoredImage stored = ImageDecoder.read(file.label());
         boolean isTurned = scan.isTurned() || !stored.orientation().isUpright();
-        return new LoadedCase(file, scan, labels.numbers(stored, file.label()), isTurned, stored.isWhiteZero());
+        return mapped(site, file, scan, labels.unmapped(stored, file.label()), isTurned, stored.isWhiteZero());
+    }
+
+    private static LoadedCase mapped(
+            SiteFolder site, CaseFiles file, Scan scan, RawImage original, boolean isTurned, boolean isWhiteZero) {
+        LabelMapping mapping = site.labelMapping();
+        RawImage label = mapping.apply(original);
+        Map<Integer, Integer> hosts = mapping.hosts();
+        if (!hosts.isEmpty()) {
+            int[] histogram = label.histogram();
+            hosts.keySet().removeIf(value -> value < histogram.length && histogram[value] > 0);
+            // A lesion in an organ that is not annotated either is part of the background.
+            hosts.replaceAll((value, host) -> hosts.containsKey(host) ? 0 : host);
+        }
+        return new LoadedCase(
+                file, scan, label, mapping.ignored(original, scan.slices()), hosts, isTurned, isWhiteZero);
     }
 
     /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */
@@ -60,6 +88,19 @@ public record LoadedCase(CaseFiles file, Scan scan, RawImage label, boolean isTu
 
     private static String turned(Orientation orientation) {
         return orientation.isUpright() ? "" : " after applying EXIF orientation " + orientation.tag();
+    }
+
+    /** What the {@link #classes} leave open. A value that is not in the table needs no annotation. */
+    public Unlabelled unlabelled(ClassTable table) {
+        Map<Integer, Integer> ofClasses = new TreeMap<>();
+        hosts.forEach((value, host) -> ofClasses.put(
+                table.values().indexOf(value), Math.max(0, table.values().indexOf(host))));
+        ofClasses.remove(-1);
+        return new Unlabelled(
+                ofClasses,
+                ignored.isEmpty()
+                        ? null
+                        : LabelMap.generate(label.height(), label.width(), 2, p -> ignored.get(p) ? 1 : 0));
     }
 
     /** The classes of all slices, stacked; fails with ADG-207 if a label value is not in the table. */

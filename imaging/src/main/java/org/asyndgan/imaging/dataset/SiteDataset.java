@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
@@ -30,9 +31,10 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Unlabelled;
 
 /**
- * One site's real cases at the run's scale, not yet cropped. Every slice of a volume is one image.
+ * One site's real cases at the run's scale, not yet cropped. Every annotated slice of a volume is one image.
  *
  * <p>Images have 16 bits per value, and are on the heap or in a {@link CaseCache}.
  * Immutable and thread-safe. A sample depends only on its index and seed.
@@ -88,7 +90,14 @@ public final class SiteDataset {
                 missing.putIfAbsent(prepared.missingChannels(), file.image());
                 coverage = coverage.plus(prepared.coverage());
             }
-            cases.computeIfAbsent(file.split(), split -> new ArrayList<>()).addAll(prepared.slices());
+            cases.computeIfAbsent(file.split(), split -> new ArrayList<>())
+                    .addAll(WorkingCase.annotated(prepared.slices()));
+        }
+        if (cases.containsKey(Split.TRAIN) && cases.get(Split.TRAIN).isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.LABELS_UNUSABLE,
+                    "All pixels of the training cases of site " + folder.name()
+                            + " are ignored. Check --label-map and the label ignore in dataset.json.");
         }
         if (missing.size() > 1) {
             throw new DatasetException(
@@ -118,7 +127,7 @@ public final class SiteDataset {
             }
         }
         List<WorkingCase> cases = train.stream()
-                .map(sample -> WorkingCase.of(sample.image(), sample.labels(), WorkingCase.Source.NONE))
+                .map(sample -> WorkingCase.of(sample, WorkingCase.Source.NONE))
                 .toList();
         return new SiteDataset(
                 name, settings, Set.of(), BodyCoverage.NONE, split -> split == Split.TRAIN ? cases : List.of());
@@ -270,7 +279,22 @@ public final class SiteDataset {
 
     /** The index of the first slice of a training image's volume. With equal seeds, all its slices get the same crop. */
     public int firstSlice(int index) {
-        return index - train.get(index).source().slice();
+        return index - train.get(index).source().rank();
+    }
+
+    /** The number of a training image among all slices of its volume, annotated or not. */
+    public int sliceNumber(int index) {
+        return train.get(index).source().slice();
+    }
+
+    /** What the annotation of a patch leaves open; see {@link #mask(int, long, Crop)}. */
+    public Unlabelled unlabelled(int index, long seed, Crop patch) {
+        return train.get(index).unlabelled(window(index, seed).then(patch));
+    }
+
+    /** Whether no training case has all classes annotated. */
+    public boolean lacksClasses() {
+        return train.stream().noneMatch(image -> image.layout().gaps().hosts().isEmpty());
     }
 
     /** The distance between the slices of a training image's volume, in mm. */
@@ -305,12 +329,16 @@ public final class SiteDataset {
     private List<List<WorkingCase>> grouped(Split split, double sliceSpacing) {
         List<List<WorkingCase>> groups = new ArrayList<>();
         for (WorkingCase image : cases.get(split)) {
-            if (image.source().slice() == 0 || sliceSpacing == 0) {
+            if (image.source().rank() == 0 || sliceSpacing == 0) {
                 groups.add(new ArrayList<>());
             }
             groups.get(groups.size() - 1).add(image);
         }
-        groups.replaceAll(slices -> Resize.slices(slices, slices.get(0).source().sliceSpacing(), sliceSpacing));
+        groups.replaceAll(slices -> Resize.slices(
+                Resize.withoutGaps(slices.stream()
+                        .collect(Collectors.toMap(one -> one.source().slice(), one -> one))),
+                slices.get(0).source().sliceSpacing(),
+                sliceSpacing));
         return groups;
     }
 

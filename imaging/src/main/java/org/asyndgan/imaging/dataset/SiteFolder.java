@@ -28,6 +28,11 @@ public record SiteFolder(
 
     public SiteFolder {
         cases = List.copyOf(cases);
+        for (Map.Entry<String, Integer> label : description.classes().entrySet()) {
+            if (label.getKey().equalsIgnoreCase(LabelMapping.IGNORE)) {
+                labelMapping = labelMapping.ignoring(label.getValue());
+            }
+        }
     }
 
     /**
@@ -114,8 +119,11 @@ public record SiteFolder(
     /** Class names by mapped label value; empty if there are none. */
     public Map<Integer, String> classNames() {
         Map<Integer, String> names = new TreeMap<>();
-        new TreeMap<>(description.classes())
-                .forEach((label, value) -> names.merge(labelMapping.becomes(value), label, (a, b) -> a + " or " + b));
+        Map<String, Integer> classes = new TreeMap<>(description.classes());
+        classes.entrySet()
+                .removeIf(label ->
+                        labelMapping.ignores(label.getValue()) || label.getKey().equalsIgnoreCase(LabelMapping.IGNORE));
+        classes.forEach((label, value) -> names.merge(labelMapping.becomes(value), label, (a, b) -> a + " or " + b));
         if (!names.isEmpty()) {
             names.putIfAbsent(0, "background");
         }

@@ -42,7 +42,11 @@ public enum WarningCode {
     BLURRED_LABELS(Severity.SERIOUS),
     INSTANCE_IDS(Severity.SERIOUS),
 
-    ABSENT_CLASS(Severity.MINOR),
+    ABSENT_CLASS(Severity.SERIOUS),
+    INCOMPLETE_CASES(Severity.SERIOUS),
+    SPARSE_SLICES(Severity.SERIOUS),
+    SCRIBBLES(Severity.SERIOUS),
+    UNUSED_CASES(Severity.MINOR),
     VOID_LABEL(Severity.SERIOUS);
 
     public static final String HELP = "Starts despite the warnings with these codes, which inspect prints in brackets.";

@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -19,11 +21,13 @@ import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Unlabelled;
 
 /**
  * A picture or slice at the run's scale, padded to at least the image size, on the heap or in a file.
  *
- * <p>It is stored as [H, C, W] image values of 16 bits, so that a patch needs one read, and then {@link PackedLabels}.
+ * <p>It is stored as [H, C, W] image values of 16 bits, so that a patch needs one read, and then {@link PackedLabels}
+ * of the classes and, if there are any, of the unknown pixels.
  *
  * @param classes one pixel for each stored class, with the class that it is read as
  */
@@ -36,14 +40,20 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
     }
 
     /** Stores an image [C, H, W] and its labels on the heap. */
-    static WorkingCase of(FloatTensor image, LabelMap labels, Source source) {
-        return of(image, labels, labels, source);
+    static WorkingCase of(TrainingSample sample, Source source) {
+        return of(sample, sample.labels(), source);
     }
 
     /** The hash covers the annotation instead of the labels, so that it is the same whether or not a withheld body was found. */
-    private static WorkingCase of(FloatTensor image, LabelMap labels, LabelMap annotation, Source source) {
+    private static WorkingCase of(TrainingSample sample, LabelMap annotation, Source source) {
+        FloatTensor image = sample.image();
+        LabelMap labels = sample.labels();
+        Unlabelled open = sample.unlabelled();
+        byte[] unknown = open.unknownPixels() == 0
+                ? new byte[0]
+                : PackedLabels.of(open.pixelsOrNull()).toArray();
         byte[] packed = PackedLabels.of(labels).toArray();
-        ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * image.size() + packed.length);
+        ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * image.size() + packed.length + unknown.length);
         CharBuffer values = bytes.asCharBuffer();
         char[] row = new char[labels.width()];
         for (int y = 0; y < labels.height(); y++) {
@@ -54,12 +64,24 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
                 values.put(row);
             }
         }
-        byte[] stored = bytes.put(Character.BYTES * image.size(), packed).array();
+        byte[] stored = bytes.position(Character.BYTES * image.size())
+                .put(packed)
+                .put(unknown)
+                .array();
         MessageDigest digest = Sha256.newDigest();
         digest.update(stored, 0, Character.BYTES * image.size());
+        digest.update(unknown);
+        open.hosts().forEach((k, host) -> digest.update(new byte[] {k.byteValue(), host.byteValue()}));
         String hash = HexFormat.of()
                 .formatHex(digest.digest(PackedLabels.of(annotation).toArray()));
-        var layout = new Layout(image.dim(0), labels.height(), labels.width(), labels.classes(), stored.length, hash);
+        var layout = new Layout(
+                image.dim(0),
+                labels.height(),
+                labels.width(),
+                labels.classes(),
+                stored.length,
+                hash,
+                new Gaps(open.hosts(), open.unknownPixels(), unknown.length));
         return new WorkingCase((from, to) -> Arrays.copyOfRange(stored, from, to), layout, source);
     }
 
@@ -67,20 +89,41 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
     static List<WorkingCase> of(LoadedCase loaded, ClassTable classes, DatasetSettings settings, ScanBody bodyOrNull) {
         Scan scan = loaded.scan();
         LabelMap stacked = loaded.classes(classes);
+        Unlabelled unlabelled = loaded.unlabelled(classes);
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
         return new LazyList<>(scan.slices(), z -> {
-            LabelMap annotation = size.of(stacked.slice(z, scan.height()));
+            Unlabelled open = unlabelled.transformed(all -> all.slice(z, scan.height()));
+            LabelMap annotation = size.of(open.filled(stacked.slice(z, scan.height())));
             LabelMap labels = bodyOrNull == null
                     ? annotation
                     : BodyMask.added(annotation, bodyOrNull.slice(z).resized(size));
             return of(
-                    frame.around(images.apply(z)),
-                    frame.around(labels),
+                    new TrainingSample(
+                            frame.around(images.apply(z)),
+                            frame.around(labels),
+                            open.transformed(unknown -> resampled(unknown, size, frame))),
                     frame.around(annotation),
                     Source.of(loaded.file(), z, scan.slices(), scan.spacing()[0]));
         });
+    }
+
+    /** The padding is known to be background, except around a slice that has no annotation at all. */
+    private static LabelMap resampled(LabelMap unknown, Resize size, Frame frame) {
+        LabelMap framed = frame.around(size.of(unknown));
+        return unknown.histogram()[0] == 0 ? framed.mapped(k -> 1) : framed;
+    }
+
+    /** Leaves out the slices of a case that have no annotation at all. */
+    static List<WorkingCase> annotated(List<WorkingCase> slices) {
+        List<WorkingCase> kept = new ArrayList<>();
+        for (WorkingCase slice : slices) {
+            if (slice.layout.gaps().pixels() < slice.height() * slice.width()) {
+                kept.add(new WorkingCase(slice.storage, slice.layout, slice.classes, slice.source.at(kept.size())));
+            }
+        }
+        return kept;
     }
 
     /** Returns the same image with other labels. The change must treat all pixels of a class alike. */
@@ -102,14 +145,22 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
                 }
             }
         }
-        return new TrainingSample(FloatTensor.adopt(image, layout.channels(), side, side), labels);
+        return new TrainingSample(FloatTensor.adopt(image, layout.channels(), side, side), labels, unlabelled(window));
     }
 
     LabelMap labels(Crop window) {
-        byte[] runs = storage.read(layout.rowStart(height()), layout.bytes());
+        byte[] runs = storage.read(layout.rowStart(height()), layout.labelsEnd());
         return new PackedLabels(height(), width(), layout.classes(), runs)
                 .mapped(classes)
                 .unpack(window);
+    }
+
+    Unlabelled unlabelled(Crop window) {
+        if (layout.gaps().pixels() == 0) {
+            return new Unlabelled(layout.gaps().hosts(), null);
+        }
+        byte[] runs = storage.read(layout.labelsEnd(), layout.bytes());
+        return new Unlabelled(layout.gaps().hosts(), new PackedLabels(height(), width(), 2, runs).unpack(window));
     }
 
     int height() {
@@ -142,21 +193,33 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
     }
 
     /** The shape of an image, the length of its stored bytes, and the hash of its pixels and annotation. */
-    record Layout(int channels, int height, int width, int classes, int bytes, String sha256) {
+    record Layout(int channels, int height, int width, int classes, int bytes, String sha256, Gaps gaps) {
+
+        int labelsEnd() {
+            return bytes - gaps.bytes();
+        }
 
         int rowStart(int row) {
             return Character.BYTES * row * channels * width;
         }
     }
 
-    /** Where an image comes from. A picture is slice 0; {@code sliceSpacing} is in mm. */
-    record Source(String name, String patient, int slice, double sliceSpacing) {
-        static final Source NONE = new Source("", "", 0, 1);
+    /** The {@link Unlabelled#hosts} of an image, and the number and stored length of its unknown pixels. */
+    record Gaps(Map<Integer, Integer> hosts, int pixels, int bytes) {}
+
+    /** Where an image comes from. A picture is slice 0; {@code rank} counts only annotated slices; {@code sliceSpacing} is in mm. */
+    record Source(String name, String patient, int slice, int rank, double sliceSpacing) {
+        static final Source NONE = new Source("", "", 0, 0, 1);
+
+        Source at(int otherRank) {
+            return new Source(name, patient, slice, otherRank, sliceSpacing);
+        }
 
         static Source of(CaseFiles file, int slice, int slices, double sliceSpacing) {
             return new Source(
                     file.name() + (slices > 1 ? ", slice " + slice : ""),
                     file.patient().orElse(""),
+                    slice,
                     slice,
                     sliceSpacing);
         }

@@ -1,10 +1,12 @@
 package org.asyndgan.imaging.image;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -27,6 +29,8 @@ public record Resize(int height, int width) {
     /** Limits the slices that a wrong or hostile spacing can create. */
     public static final int MAX_STRETCH = 16;
 
+    private static final int MAX_GAP = 20;
+
     /** Objects smaller than this fraction of an output pixel are treated as noise. */
     private static final double MIN_OBJECT = 0.25;
 
@@ -42,6 +46,22 @@ public record Resize(int height, int width) {
         int depth = slices.size();
         int count = depth == 1 ? 1 : (int) Math.max(1, Math.round(depth * Math.min(MAX_STRETCH, from / to)));
         return new LazyList<>(count, z -> slices.get((int) ((z + 0.5) * depth / count)));
+    }
+
+    /** Lists numbered slices in order, with each gap in the numbers filled by the nearest slice. Very long gaps are shortened. */
+    public static <T> List<T> withoutGaps(Map<Integer, T> byNumber) {
+        List<T> slices = new ArrayList<>();
+        int last = 0;
+        for (Map.Entry<Integer, T> slice : new TreeMap<>(byNumber).entrySet()) {
+            if (!slices.isEmpty()) {
+                int gap = Math.min(MAX_GAP, slice.getKey() - last - 1);
+                slices.addAll(Collections.nCopies(gap / 2, slices.get(slices.size() - 1)));
+                slices.addAll(Collections.nCopies(gap - gap / 2, slice.getValue()));
+            }
+            slices.add(slice.getValue());
+            last = slice.getKey();
+        }
+        return slices;
     }
 
     /**

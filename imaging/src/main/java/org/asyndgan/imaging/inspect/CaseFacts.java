@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.LabelCoverage;
 import org.asyndgan.imaging.dataset.LabelSurvey;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.Modality;
@@ -92,6 +93,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
             int background,
             boolean whiteZero,
             LabelSurvey survey,
+            LabelCoverage coverage,
             Map<Integer, double[]> moments) {
 
         static Labels of(LoadedCase loaded) {
@@ -104,6 +106,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
                     label.histogram()[0],
                     loaded.isWhiteZero(),
                     survey,
+                    LabelCoverage.of(loaded),
                     Laterality.moments(label, loaded.scan().height()));
         }
     }

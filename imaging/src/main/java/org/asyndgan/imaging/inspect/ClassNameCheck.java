@@ -13,9 +13,6 @@ import org.asyndgan.imaging.dataset.WarningCode;
 /** Checks class names and mask colours, which each site numbers on its own, against the values and across sites. */
 final class ClassNameCheck {
 
-    /** nnU-Net's label for pixels that are excluded from the loss. */
-    private static final String IGNORED = "ignore";
-
     private final List<Warning> warnings = new ArrayList<>();
 
     private ClassNameCheck() {}
@@ -65,16 +62,6 @@ final class ClassNameCheck {
                     WarningCode.UNNAMED_LABELS,
                     "Site " + site + ": its dataset.json has no class name for the label values " + unnamed
                             + ". Name them, or map them with --label-map."));
-        }
-        for (int value : values) {
-            if (IGNORED.equals(names.get(value))) {
-                warnings.add(new Warning(
-                        WarningCode.VOID_LABEL,
-                        "Site " + site + ": nnU-Net ignores the pixels of label value " + value
-                                + ", but here they would form a class. Map them to the background with --label-map "
-                                + value
-                                + "=0, or to another class."));
-            }
         }
     }
 }

@@ -153,6 +153,14 @@ public record DatasetSummary(
             settings.put("image.plane", images.plane());
             settings.put("image.body", true);
         }
+        if (sites.stream().anyMatch(site -> site.annotation().partialCases() > 0)) {
+            settings.put("generator.siteCode", 0);
+            settings.put(
+                    "image.mixedBackground",
+                    sites.stream()
+                            .allMatch(site ->
+                                    site.cases(Split.TRAIN) - site.annotation().partialCases() < 5));
+        }
         if (images.lacksChannels()) {
             // No gradient would constrain a missing channel in its site's own style, so all sites share one style.
             settings.put("generator.siteCode", 0);
@@ -199,6 +207,7 @@ public record DatasetSummary(
             Map<Integer, String> colours,
             double foreground,
             OrientationEvidence uprightness,
+            AnnotationSurvey annotation,
             int contentHash,
             List<String> notes,
             List<Warning> warnings) {

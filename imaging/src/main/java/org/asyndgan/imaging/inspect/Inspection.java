@@ -32,6 +32,10 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     private static final int FEW_CASES = 20;
     private static final double LITTLE_FOREGROUND = 0.005;
 
+    /** Until these are fixed, the label values are not classes, and advice about missing ones would mislead. */
+    private static final Set<WarningCode> NOT_CLASSES = Set.of(
+            WarningCode.LABEL_VALUES, WarningCode.INSTANCE_IDS, WarningCode.BLURRED_LABELS, WarningCode.NO_FOREGROUND);
+
     public Inspection {
         lines = List.copyOf(lines);
         remarks = List.copyOf(remarks);
@@ -157,15 +161,10 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                                 + " training images, which is few for a discriminator; use --image-fit crop"
                                 + " with --image-views above 1."));
             }
-            if (!site.labelValues()
-                    .containsAll(summary.classes()
-                            .values()
-                            .subList(1, summary.classes().classes()))) {
-                warnings.add(new Warning(
-                        WarningCode.ABSENT_CLASS,
-                        "Site " + site.name() + " has only the label values " + site.labelValues() + " of "
-                                + summary.classes() + "."));
-            }
+            boolean hasClasses = site.warnings().stream().map(Warning::code).noneMatch(NOT_CLASSES::contains);
+            site.annotation().warnings(summary.classes()).stream()
+                    .filter(warning -> hasClasses || warning.code() != WarningCode.ABSENT_CLASS)
+                    .forEach(warnings::add);
             if (site.foreground() < LITTLE_FOREGROUND) {
                 warnings.add(new Warning(
                         WarningCode.SMALL_LABELS,
@@ -222,8 +221,9 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     /** Warns about sites with disjoint foreground values, which probably encode the same class differently. */
     private static List<Warning> conventions(DatasetSummary summary) {
         List<Warning> warnings = new ArrayList<>();
-        List<DatasetSummary.Site> marked =
-                summary.sites().stream().filter(site -> !marks(site).isEmpty()).toList();
+        List<DatasetSummary.Site> marked = summary.sites().stream()
+                .filter(site -> !marks(site).isEmpty() && site.annotation().partialCases() == 0)
+                .toList();
         for (int i = 1; i < marked.size(); i++) {
             DatasetSummary.Site first = marked.get(0);
             DatasetSummary.Site other = marked.get(i);

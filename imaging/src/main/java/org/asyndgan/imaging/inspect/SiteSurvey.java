@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LabelSurvey;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -37,6 +38,7 @@ final class SiteSurvey {
     private final ImageSurvey images = new ImageSurvey();
     private final DuplicateImages duplicates;
     private final Set<String> remarks = new LinkedHashSet<>();
+    private final AnnotationSurvey annotation;
     private int trainImages;
     private int bits = 8;
     private int darkest = Integer.MAX_VALUE;
@@ -52,6 +54,7 @@ final class SiteSurvey {
     SiteSurvey(SiteFolder folder, LabelReader reading, DuplicateImages duplicates) {
         this.duplicates = duplicates;
         this.folder = folder;
+        this.annotation = new AnnotationSurvey(folder);
         this.isByIndex = reading.isByIndex();
         List<String> table = reading.colours();
         for (int i = 0; i < table.size(); i++) {
@@ -64,7 +67,8 @@ final class SiteSurvey {
         CaseFacts.Pixels image = facts.image();
         CaseFacts.Labels label = facts.label();
         cases++;
-        trainImages += file.split() == Split.TRAIN ? facts.grid().slices() : 0;
+        trainImages += file.split() == Split.TRAIN ? label.coverage().annotatedSlices() : 0;
+        annotation.add(file, label.coverage());
         sizes.merge(facts.grid().width() + " x " + facts.grid().height(), 1, Integer::sum);
         bits = Math.max(bits, image.bits());
         darkest = Math.min(darkest, image.darkest());
@@ -109,6 +113,7 @@ final class SiteSurvey {
                 colours,
                 foreground / cases,
                 uprightness.found(),
+                annotation,
                 contentHash,
                 notes(),
                 warnings());
@@ -122,7 +127,7 @@ final class SiteSurvey {
         if (!colours.isEmpty()) {
             notes.add("label colours: " + Inspection.listed(colours));
         }
-        if (!folder.labelMapping().rules().isEmpty()) {
+        if (!folder.labelMapping().equals(LabelMapping.NONE)) {
             notes.add("label values mapped by " + folder.labelMapping());
         }
         if (whiteZero > 0) {
@@ -191,7 +196,7 @@ final class SiteSurvey {
                     WarningCode.VOID_LABEL,
                     site + ": the label value 255 occurs beside small class numbers. In PASCAL VOC it"
                             + " marks pixels that are not to be judged, but here it would be trained and scored as a class."
-                            + " Make it background with --label-map 255=0."));
+                            + " Leave them out with --label-map 255=ignore."));
         }
         int framed = labels.framed();
         if (framed >= SWAPPED * cases && framed <= (1 - SWAPPED) * cases) {

@@ -12,6 +12,10 @@ public record ConfusionMatrix(long truePositive, long falsePositive, long falseN
         return new ConfusionMatrix(counts[3], counts[1], counts[2], counts[0]);
     }
 
+    ConfusionMatrix withoutTrueNegatives(int count) {
+        return new ConfusionMatrix(truePositive, falsePositive, falseNegative, trueNegative - count);
+    }
+
     ConfusionMatrix plus(ConfusionMatrix other) {
         return new ConfusionMatrix(
                 truePositive + other.truePositive,

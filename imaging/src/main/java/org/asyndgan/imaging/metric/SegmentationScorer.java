@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.metric.PatientScore.Result;
 
 /**
@@ -16,6 +17,7 @@ import org.asyndgan.imaging.metric.PatientScore.Result;
 public final class SegmentationScorer {
 
     private static final ObjectMetrics NO_OBJECTS = new ObjectMetrics(Double.NaN, Double.NaN);
+    private static final Result NOT_ANNOTATED = new Result(new ConfusionMatrix(0, 0, 0, 0), Double.NaN, NO_OBJECTS);
 
     private final Map<String, Set<Integer>> targets;
     private final int classes;
@@ -45,6 +47,12 @@ public final class SegmentationScorer {
      * @throws IllegalArgumentException if the maps differ in size, or their rows do not divide into the slices
      */
     public void add(String patient, LabelMap truth, LabelMap prediction, int slices, double[] spacing) {
+        add(patient, truth, Unlabelled.NONE, prediction, slices, spacing);
+    }
+
+    /** Scores only what is annotated. A case with unknown pixels has no HD95, because part of the true surface is unknown. */
+    public void add(
+            String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction, int slices, double[] spacing) {
         int width = truth.width();
         if (prediction.height() != truth.height() || prediction.width() != width) {
             throw new IllegalArgumentException("A prediction " + prediction + " cannot be scored against " + truth
@@ -55,23 +63,31 @@ public final class SegmentationScorer {
         }
         int height = truth.height() / slices;
         Map<String, Result> results = new LinkedHashMap<>();
+        int unknown = unlabelled.unknownPixels();
         targets.forEach((name, indices) -> {
-            boolean[] actual = mask(truth, indices);
-            boolean[] found = mask(prediction, indices);
+            if (!indices.stream().map(unlabelled::annotatedAs).allMatch(indices::contains)) {
+                results.put(name, NOT_ANNOTATED);
+                return;
+            }
+            boolean[] actual = mask(truth, indices, unlabelled);
+            boolean[] found = mask(prediction, indices, unlabelled);
             ObjectMetrics objects =
                     slices == 1 ? ObjectMetrics.of(actual, found, height, width, minObjectArea) : NO_OBJECTS;
-            double hd95 = SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
-            results.put(name, new Result(ConfusionMatrix.of(actual, found), hd95, objects));
+            double hd95 = unknown > 0 ? Double.NaN : SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
+            results.put(
+                    name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95, objects));
         });
         patients.computeIfAbsent(patient, key -> new ArrayList<>()).add(results);
     }
 
-    private static boolean[] mask(LabelMap labels, Set<Integer> indices) {
+    private static boolean[] mask(LabelMap labels, Set<Integer> indices, Unlabelled unlabelled) {
         boolean[] isTarget = new boolean[LabelMap.MAX_CLASSES];
-        indices.forEach(index -> isTarget[index] = true);
+        for (int k = 0; k < isTarget.length; k++) {
+            isTarget[k] = indices.contains(unlabelled.annotatedAs(k));
+        }
         boolean[] mask = new boolean[labels.size()];
         for (int p = 0; p < mask.length; p++) {
-            mask[p] = isTarget[labels.at(p)];
+            mask[p] = isTarget[labels.at(p)] && !unlabelled.isUnknown(p);
         }
         return mask;
     }

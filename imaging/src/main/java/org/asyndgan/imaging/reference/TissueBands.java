@@ -56,11 +56,12 @@ public final class TissueBands {
                 mask.width(),
                 mask.classes() + COUNT,
                 p -> isTissue(slice, p) ? mask.classes() + bandOfLevel[level(slice, p)] : mask.at(p));
-        return new TrainingSample(slice.image(), divided);
+        return new TrainingSample(slice.image(), divided, slice.unlabelled());
     }
 
     private boolean isTissue(TrainingSample slice, int position) {
         return isInterior(slice.labels(), position)
+                && !slice.unlabelled().isUnknown(position)
                 && !touches(slice.labels(), position, p -> level(slice, p) <= MAX_AIR_LEVEL);
     }
 

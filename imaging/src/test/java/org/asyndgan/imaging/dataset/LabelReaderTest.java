@@ -190,10 +190,10 @@ class LabelReaderTest {
                         : TestImages.filled(BufferedImage.TYPE_BYTE_GRAY, 6, 1, samples));
 
         assertThat(summary(LabelMapping.NONE).warnings())
-                .filteredOn(warning -> warning.spoilsScores() && warning.text().contains("--label-map 255=0"))
+                .filteredOn(warning -> warning.spoilsScores() && warning.text().contains("--label-map 255=ignore"))
                 .hasSize(warns ? 1 : 0);
         assertThat(summary(LabelMapping.parse(List.of("255=0"))).warnings())
-                .noneMatch(warning -> warning.text().contains("--label-map 255=0"));
+                .noneMatch(warning -> warning.text().contains("--label-map 255=ignore"));
     }
 
     @Test
@@ -299,7 +299,7 @@ class LabelReaderTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "\"255:1\" is not a valid --label-map rule; use VALUE=CLASS, such as 255=1, FROM-TO=CLASS for"
-                                + " a range, and the prefix SITE: for a single site");
+                                + " a range, VALUE=ignore, empty=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
     }
 
     private void pair(String name, BufferedImage label) {

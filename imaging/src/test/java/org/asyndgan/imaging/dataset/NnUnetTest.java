@@ -121,15 +121,13 @@ class NnUnetTest {
         }
 
         @Test
-        void valuesWithoutANameAndThoseThatNnUNetIgnores() throws IOException {
+        void valuesWithoutANameButNotThoseThatAreIgnored() throws IOException {
             dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"ignore\": 1");
 
             assertThat(seriousWarnings())
-                    .contains(
+                    .containsExactly(
                             "Site mercy: its dataset.json has no class name for the label values 2. Name them, or map them"
-                                    + " with --label-map.")
-                    .contains("Site mercy: nnU-Net ignores the pixels of label value 1, but here they would form a"
-                            + " class. Map them to the background with --label-map 1=0, or to another class.");
+                                    + " with --label-map.");
         }
 
         @Test
@@ -138,7 +136,8 @@ class NnUnetTest {
             dataset("Dataset002_North", "Tr", 2, "\"clear\": 0, \"edema\": 1, \"cyst\": 2");
 
             assertThat(seriousWarnings()).singleElement().asString().contains("2 core", "2 cyst");
-            assertThat(seriousWarnings("north:2=3")).isEmpty();
+            assertThat(seriousWarnings("north:2=3", "2=unlabelled", "3=unlabelled"))
+                    .isEmpty();
             assertThat(seriousWarnings("2=1")).isEmpty();
         }
 

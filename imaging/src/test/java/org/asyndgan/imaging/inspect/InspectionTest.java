@@ -144,9 +144,9 @@ class InspectionTest {
             sharpSite("st-mary", 90, 1);
 
             assertThat(serious())
-                    .containsExactly(
-                            "Sites mercy and st-mary have no label value above 0 in common ([0, 255] and [0, 1])."
-                                    + " If they mean the same classes, remap them with --label-map, such as st-mary:1=255.");
+                    .hasSize(3)
+                    .startsWith("Sites mercy and st-mary have no label value above 0 in common ([0, 255] and [0, 1])."
+                            + " If they mean the same classes, remap them with --label-map, such as st-mary:1=255.");
         }
 
         @Test
@@ -341,13 +341,13 @@ class InspectionTest {
         sharpSite("mercy", 10, 255);
         sharpSite("st-mary", 90, 1);
 
-        assertThatThrownBy(() -> inspection().requireAccepted(Set.of(WarningCode.SHARED_MASKS)))
+        assertThatThrownBy(() -> inspection().requireAccepted(Set.of(WarningCode.ABSENT_CLASS)))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage("The data set can be used, but scores would be unreliable: Sites mercy and st-mary have no"
                         + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, remap"
                         + " them with --label-map, such as st-mary:1=255. [label-values] Fix that or, if the data is right as it is, continue with"
                         + " --accept label-values. (ADG-220)");
-        assertThatCode(() -> inspection().requireAccepted(WarningCode.parse(List.of("label-values"))))
+        assertThatCode(() -> inspection().requireAccepted(WarningCode.parse(List.of("label-values", "absent-class"))))
                 .doesNotThrowAnyException();
     }
 
@@ -356,7 +356,7 @@ class InspectionTest {
         colouredSite("mercy", 10, 0x00FF00, 0xFF0000);
         colouredSite("north", 20, 0x00FF00, 0x00FF00);
         assertThat(inspection().remarks()).contains("mercy: label colours: 1 #00ff00, 2 #ff0000");
-        assertThat(inspection().seriousWarnings()).isEmpty();
+        assertThat(inspection().seriousWarnings()).extracting(Warning::code).containsExactly(WarningCode.ABSENT_CLASS);
 
         colouredSite("north", 20, 0xFF0000, 0xFF0000);
         assertThat(inspection().seriousWarnings())

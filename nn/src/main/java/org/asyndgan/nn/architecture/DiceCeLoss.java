@@ -1,11 +1,12 @@
 package org.asyndgan.nn.architecture;
 
+import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 
 /**
  * The sum of cross-entropy and soft Dice of logits [B, K, H, W] against one class per pixel.
  *
- * <p>With p = softmax of the logits over K, t the one-hot target, N = B · H · W pixels:
+ * <p>With p = softmax of the logits over K, t the one-hot target, N pixels that are not ignored:
  *
  * <ul>
  *   <li>cross-entropy = −(1/N) Σ log p of the true class;
@@ -16,12 +17,16 @@ import org.asyndgan.base.FloatTensor;
  */
 public final class DiceCeLoss {
 
+    /** The class of a pixel that takes no part in the loss. */
+    public static final int IGNORED = Integer.MIN_VALUE;
+
     private static final double SMOOTHING = 1;
 
     private final FloatTensor logits;
     private final int[] classes;
     private final int classCount;
     private final int plane;
+    private final long counted;
     private final double[] probabilities;
 
     /** The coefficients of ∂Dice/∂pₖ = slopes[k] · t + offsets[k], which are the same for all pixels. */
@@ -39,6 +44,8 @@ public final class DiceCeLoss {
         this.classCount = logits.dim(1);
         this.plane = logits.dim(2) * logits.dim(3);
         this.probabilities = new double[logits.size()];
+        this.counted =
+                Math.max(1, Arrays.stream(classes).filter(k -> k != IGNORED).count());
         this.slopes = new double[classCount];
         this.offsets = new double[classCount];
     }
@@ -46,7 +53,7 @@ public final class DiceCeLoss {
     /**
      * Computes the loss of a batch and its gradient.
      *
-     * @param classes the true class of each pixel, 0 … K − 1, in the order [B, H, W]
+     * @param classes the true class of each pixel, 0 … K − 1 or {@link #IGNORED}, in the order [B, H, W]
      */
     public static Result evaluate(FloatTensor logits, int[] classes) {
         var loss = new DiceCeLoss(logits, classes);
@@ -58,6 +65,10 @@ public final class DiceCeLoss {
     private double softmax() {
         double total = 0;
         for (int pixel = 0; pixel < classes.length; pixel++) {
+            if (classes[pixel] == IGNORED) {
+                // Its probabilities stay 0, and so do its part of the Dice sums and its gradient.
+                continue;
+            }
             if (classes[pixel] < 0 || classes[pixel] >= classCount) {
                 throw new IllegalArgumentException("Pixel " + pixel + " has class " + classes[pixel]
                         + ", but the logits are for classes 0 to " + (classCount - 1));
@@ -77,7 +88,7 @@ public final class DiceCeLoss {
             }
             total += Math.log(sum) + largest - logits.at(position(pixel, classes[pixel]));
         }
-        return total / classes.length;
+        return total / counted;
     }
 
     /** Fills the slopes and offsets, and returns the Dice loss. */
@@ -113,7 +124,7 @@ public final class DiceCeLoss {
                 int at = position(pixel, k);
                 double p = probabilities[at];
                 double t = classes[pixel] == k ? 1 : 0;
-                gradient[at] = (float) ((p - t) / classes.length + p * (derivative(pixel, k) - mean));
+                gradient[at] = (float) ((p - t) / counted + p * (derivative(pixel, k) - mean));
             }
         }
         return FloatTensor.adopt(gradient, logits.shape());

@@ -1,6 +1,7 @@
 package org.asyndgan.transport.codec;
 
 import java.util.Optional;
+import java.util.Set;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SlicePosition;
@@ -20,7 +21,8 @@ record MaskCodec(PixelCodec pixels, int patchSize, SiteId site) implements Codec
                 PixelCodec.encode(mask.labels()),
                 mask.patch().top(),
                 mask.patch().left(),
-                slice);
+                slice,
+                mask.incomplete().stream().sorted().toList());
     }
 
     @Override
@@ -37,7 +39,8 @@ record MaskCodec(PixelCodec pixels, int patchSize, SiteId site) implements Codec
                 pixels.labels(message.getLabels()),
                 patch,
                 Optional.ofNullable(message.getSlice())
-                        .map(at -> new SlicePosition(at.getVolume(), at.getIndex(), at.getSpacing())));
+                        .map(at -> new SlicePosition(at.getVolume(), at.getIndex(), at.getSpacing())),
+                Set.copyOf(message.getIncomplete()));
     }
 
     @Override

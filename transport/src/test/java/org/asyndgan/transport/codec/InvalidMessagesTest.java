@@ -43,7 +43,8 @@ class InvalidMessagesTest {
 
     @Test
     void masks() {
-        var mask = new Sample(TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, new SliceField(7L, 0, 3.0)));
+        var mask = new Sample(
+                TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, new SliceField(7L, 0, 3.0), List.of(1)));
 
         mask.refuses("patchTop", 1, "outside the mask");
         mask.refuses("patchLeft", Integer.MAX_VALUE, "outside the mask");

@@ -1,0 +1,84 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.RawImage;
+
+/**
+ * The slices along one axis of a volume that have a label.
+ *
+ * @param stride the distance between neighbouring slices, in row-major positions
+ * @param length the number of slices
+ */
+record DrawnSlices(BitSet drawn, int stride, int length) {
+
+    /** Fewer isolated slices can be small lesions, and show no pattern. */
+    private static final int MIN_PATTERN = 3;
+
+    /** Returns an empty set for each axis of a label [slices · H, W], beginning with the axis of the stacked slices. */
+    static List<DrawnSlices> axes(RawImage label, int slices) {
+        var stacked = new DrawnSlices(new BitSet(), label.size() / slices, slices);
+        return slices == 1
+                ? List.of(stacked)
+                : List.of(
+                        stacked,
+                        new DrawnSlices(new BitSet(), label.width(), label.height() / slices),
+                        new DrawnSlices(new BitSet(), 1, label.width()));
+    }
+
+    /** Returns the positions in the slices that were skipped, along the axis on which the annotator seems to have worked. */
+    static BitSet skipped(RawImage label, int slices) {
+        List<DrawnSlices> axes = axes(label, slices);
+        IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> axes.forEach(axis -> axis.add(p)));
+        DrawnSlices axis = axes.stream()
+                .filter(one -> one.hasPattern(new BitSet()))
+                .findFirst()
+                .orElse(axes.get(0));
+        BitSet skipped = axis.skipped();
+        BitSet positions = new BitSet(label.size());
+        IntStream.range(0, label.size())
+                .filter(p -> skipped.get(axis.sliceOf(p)))
+                .forEach(positions::set);
+        return positions;
+    }
+
+    /** If every nth slice is drawn, the structures end less than n slices beyond the last. Otherwise any empty slice may have them. */
+    private BitSet skipped() {
+        int[] numbers = drawn.stream().toArray();
+        int[] steps = IntStream.range(1, numbers.length)
+                .map(i -> numbers[i] - numbers[i - 1])
+                .distinct()
+                .toArray();
+        BitSet skipped = new BitSet();
+        if (numbers.length >= MIN_PATTERN && steps.length == 1 && steps[0] > 1) {
+            skipped.set(Math.max(0, numbers[0] - steps[0] + 1), numbers[numbers.length - 1] + steps[0]);
+        } else {
+            skipped.set(0, length);
+        }
+        skipped.andNot(drawn);
+        return skipped;
+    }
+
+    void add(int position) {
+        drawn.set(sliceOf(position));
+    }
+
+    private int sliceOf(int position) {
+        return position / stride % length;
+    }
+
+    boolean hasPattern(BitSet unknown) {
+        return drawn.cardinality() >= MIN_PATTERN && areIsolated(unknown);
+    }
+
+    /** Whether most drawn slices have neighbours that are neither drawn nor unknown. */
+    boolean areIsolated(BitSet unknown) {
+        IntPredicate isEmpty = z -> z < 0 || !(drawn.get(z) || unknown.get(z));
+        long isolated = drawn.stream()
+                .filter(z -> isEmpty.test(z - 1) && isEmpty.test(z + 1))
+                .count();
+        return length >= MIN_PATTERN && 3 * isolated >= 2L * drawn.cardinality();
+    }
+}

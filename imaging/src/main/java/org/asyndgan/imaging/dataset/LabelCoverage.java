@@ -1,0 +1,74 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.RawImage;
+
+/**
+ * How completely one case is annotated.
+ *
+ * @param sizes the size of each label value above 0 that occurs, in mm³ or pixels
+ * @param sparse the values that seem to be drawn on only some slices, although the others count as annotated
+ * @param unlabelled the values that are declared as not annotated in this case
+ * @param annotatedSlices the number of slices with any known pixel
+ * @param unknown the fraction of unknown pixels in those slices
+ */
+public record LabelCoverage(
+        Map<Integer, Double> sizes, Set<Integer> sparse, Set<Integer> unlabelled, int annotatedSlices, double unknown) {
+
+    /** A structure that is this many slice distances wide, and this many pixels, would reach the next slice. */
+    private static final int WIDE_IN_SLICES = 4;
+
+    private static final int WIDE_IN_PIXELS = 8;
+
+    public LabelCoverage {
+        sizes = Map.copyOf(sizes);
+        sparse = Set.copyOf(sparse);
+        unlabelled = Set.copyOf(unlabelled);
+    }
+
+    public static LabelCoverage of(LoadedCase loaded) {
+        RawImage label = loaded.label();
+        int slices = loaded.scan().slices();
+        int area = label.size() / slices;
+        double[] spacing = loaded.scan().spacing();
+        int[] histogram = label.histogram();
+        List<DrawnSlices> unknown = DrawnSlices.axes(label, slices);
+        loaded.ignored().stream().forEach(p -> unknown.forEach(axis -> axis.add(p)));
+        Map<Integer, Double> sizes = new TreeMap<>();
+        Set<Integer> sparse = new TreeSet<>();
+        drawnByValue(label, slices).forEach((value, axes) -> {
+            sizes.put(value, histogram[value] * spacing[0] * spacing[1] * spacing[2]);
+            for (int a = 0; a < axes.size(); a++) {
+                DrawnSlices axis = axes.get(a);
+                int drawn = axis.drawn().cardinality();
+                boolean isWide = Math.sqrt(sizes.get(value) / drawn / spacing[a]) >= WIDE_IN_SLICES * spacing[a];
+                boolean isLarge = histogram[value] >= drawn * WIDE_IN_PIXELS * WIDE_IN_PIXELS;
+                BitSet open = unknown.get(a).drawn();
+                if ((isWide && isLarge && axis.areIsolated(open)) || ((a == 0 || isLarge) && axis.hasPattern(open))) {
+                    sparse.add(value);
+                }
+            }
+        });
+        int annotated = (int) IntStream.range(0, slices)
+                .filter(z -> loaded.ignored().nextClearBit(z * area) < (z + 1) * area)
+                .count();
+        double known = label.size() - loaded.ignored().cardinality();
+        return new LabelCoverage(
+                sizes, sparse, loaded.hosts().keySet(), annotated, annotated == 0 ? 0 : 1 - known / annotated / area);
+    }
+
+    private static Map<Integer, List<DrawnSlices>> drawnByValue(RawImage label, int slices) {
+        Map<Integer, List<DrawnSlices>> drawn = new HashMap<>();
+        IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> drawn.computeIfAbsent(
+                        label.at(p), first -> DrawnSlices.axes(label, slices))
+                .forEach(axis -> axis.add(p)));
+        return drawn;
+    }
+}

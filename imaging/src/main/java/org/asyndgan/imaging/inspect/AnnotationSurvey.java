@@ -1,0 +1,144 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.LabelCoverage;
+import org.asyndgan.imaging.dataset.PartialLabels;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
+
+/** Finds signs that one site's labels are partial although nothing declares it. */
+public final class AnnotationSurvey {
+
+    /** A class behaves like an organ, which every patient has, if this many volumes have it at a similar size. */
+    private static final int MIN_ORGAN_CASES = 3;
+
+    /** The upper quartile of an organ's volume is at most this multiple of the lower one. Lesions vary more. */
+    private static final double MAX_ORGAN_SPREAD = 1.8;
+
+    /** A few volumes lack an organ, or have isolated lesions, by nature. */
+    private static final double MIN_SUSPECT_FRACTION = 0.1;
+
+    private static final double MAX_UNKNOWN = 0.5;
+
+    private final SiteFolder site;
+    private final Map<CaseFiles, LabelCoverage> cases = new LinkedHashMap<>();
+
+    AnnotationSurvey(SiteFolder site) {
+        this.site = site;
+    }
+
+    void add(CaseFiles file, LabelCoverage coverage) {
+        cases.put(file, coverage);
+    }
+
+    /** The number of training cases with classes that are declared as unlabelled. */
+    public int partialCases() {
+        return (int) training().filter(one -> !one.unlabelled().isEmpty()).count();
+    }
+
+    private Stream<LabelCoverage> training() {
+        return site.cases(Split.TRAIN).stream().map(cases::get);
+    }
+
+    List<Warning> warnings(ClassTable classes) {
+        List<Warning> warnings = new ArrayList<>();
+        List<Integer> undeclared = classes.values().stream()
+                .skip(1)
+                .filter(value -> !site.labelMapping().hosts().containsKey(value))
+                .toList();
+        List<Integer> absent = undeclared.stream().filter(this::isAbsent).toList();
+        if (!absent.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.ABSENT_CLASS,
+                    "never labels " + names(classes, absent) + " in its "
+                            + (site.cases(Split.TRAIN).isEmpty() ? "test" : "training") + " cases"
+                            + howToDeclare(absent)));
+        }
+        List<Integer> patchy = undeclared.stream()
+                .filter(value -> !absent.contains(value) && isPatchy(value))
+                .toList();
+        if (!patchy.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.INCOMPLETE_CASES,
+                    "labels " + names(classes, patchy) + " in only some of its cases" + howToDeclare(patchy)));
+        }
+        List<Integer> sparse = classes.values().stream()
+                .filter(value -> areMany(count(one -> one.sparse().contains(value))))
+                .toList();
+        if (!sparse.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.SPARSE_SLICES,
+                    "labels " + names(classes, sparse)
+                            + " on isolated slices, and the slices between would count as background."
+                            + " If empty slices are not annotated, declare it with --label-map " + site.name()
+                            + ":empty=ignore; give other skipped slices nnU-Net's label ignore."));
+        }
+        if (2 * count(one -> one.unknown() > MAX_UNKNOWN) > cases.size()) {
+            warnings.add(warning(
+                    WarningCode.SCRIBBLES,
+                    "ignores most pixels of its annotated images. Synthetic masks need whole outlines,"
+                            + " which scribbles lack: annotate five cases fully, here or at another site."));
+        }
+        long unused = count(one -> one.annotatedSlices() == 0);
+        if (unused > 0) {
+            warnings.add(warning(
+                    WarningCode.UNUSED_CASES,
+                    "has " + unused + " cases in which every pixel is ignored; they are not used."));
+        }
+        return warnings;
+    }
+
+    private boolean isAbsent(int value) {
+        Stream<LabelCoverage> used = site.cases(Split.TRAIN).isEmpty() ? cases.values().stream() : training();
+        return used.noneMatch(one -> one.sizes().containsKey(value));
+    }
+
+    private boolean isPatchy(int value) {
+        double[] sizes = cases.values().stream()
+                .filter(one -> one.sizes().containsKey(value))
+                .mapToDouble(one -> one.sizes().get(value))
+                .sorted()
+                .toArray();
+        boolean isOrgan = site.cases().get(0).scan().isVolume()
+                && sizes.length >= MIN_ORGAN_CASES
+                && sizes[3 * sizes.length / 4] <= MAX_ORGAN_SPREAD * sizes[sizes.length / 4];
+        return isOrgan
+                && areMany(count(one -> !one.sizes().isEmpty() && !one.sizes().containsKey(value)));
+    }
+
+    private boolean areMany(long suspects) {
+        return suspects >= MIN_SUSPECT_FRACTION * cases.size();
+    }
+
+    private long count(Predicate<LabelCoverage> test) {
+        return cases.values().stream().filter(test).count();
+    }
+
+    private String howToDeclare(List<Integer> values) {
+        return ". If the images show what is not labelled, it would count as background: declare it with --label-map "
+                + values.stream()
+                        .map(value -> new PartialLabels(site.name(), value, 0).toString())
+                        .collect(Collectors.joining(","))
+                + " (unlabelled-in-N if it lies within label N).";
+    }
+
+    private static String names(ClassTable classes, List<Integer> values) {
+        return values.stream()
+                .map(value -> classes.names().getOrDefault(value, "the value " + value))
+                .collect(Collectors.joining(", "));
+    }
+
+    private Warning warning(WarningCode code, String predicate) {
+        return new Warning(code, "Site " + site.name() + " " + predicate);
+    }
+}
