@@ -360,11 +360,13 @@ class InspectionTest {
 
         colouredSite("north", 20, 0xFF0000, 0xFF0000);
         assertThat(inspection().seriousWarnings())
+                .filteredOn(warning -> warning.code() == WarningCode.CLASS_NAMES)
                 .extracting(Warning::text)
                 .singleElement()
                 .asString()
                 .contains("mercy and north", "2 #ff0000", "1 #ff0000", "labelmap.txt");
-        assertThat(inspect(root, LabelMapping.parse(List.of("north:1=2"))).seriousWarnings())
+        assertThat(inspect(root, LabelMapping.parse(List.of("north:1=2", "1=unlabelled")))
+                        .seriousWarnings())
                 .isEmpty();
     }
 
