@@ -27,6 +27,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.nn.backend.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -126,13 +127,13 @@ public final class EvaluateCommand implements Runnable {
                     "Folder " + out + " contains the report of another command. Choose another --out.");
         }
         RunSettings run = steps == null ? dataset.run() : dataset.run().with("segmentation.steps", steps);
-        DatasetFolder own = DatasetFolder.open(data).with(labels.mapping());
+        DatasetFolder own = DatasetFolder.open(data).with(labels.mapping()).numberedAs(run.classTable());
         own.sites().forEach(Experiment::requireDisjointPatients);
         if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
             dataset.requireSameClasses(own);
         }
         DatasetSummary summary = DatasetSummary.of(own, run.image().plane());
-        screen.show(Inspection.of(own, summary), warnings.accepted());
+        screen.show(Inspection.of(own, summary).plus(NameCheck.ofChannels(own, run.dataset())), warnings.accepted());
         return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
     }
 

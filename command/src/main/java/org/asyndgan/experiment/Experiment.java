@@ -72,7 +72,7 @@ public final class Experiment {
                     ErrorCode.PATIENT_LEAKAGE,
                     "At site " + site.name() + ", " + both.size() + " patients have both training and test cases, so"
                             + " the scores would reward memorisation. Give all cases of a patient the same split in"
-                            + " the manifest.");
+                            + " the manifest, or different ids in its patient column if they are different people.");
         }
     }
 

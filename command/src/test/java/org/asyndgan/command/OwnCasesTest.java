@@ -53,6 +53,18 @@ class OwnCasesTest {
     }
 
     @Test
+    void stopsAtAChannelThatMayBeTheRunsUnderAnotherName() throws IOException {
+        TestSamples.export(root, TestSamples.VOLUMES, 3);
+        Path site = volumes();
+        Path json = site.resolve("dataset.json");
+        Files.writeString(json, Files.readString(json).replace("PET", "tracer"));
+        assertThat(combine(site)).contains("tracer", "--accept synonyms", "ADG-220");
+
+        Files.writeString(json, Files.readString(json).replace("tracer", "PT"));
+        assertThat(combine(site)).contains("PT is read as", "1 training and 1 test");
+    }
+
+    @Test
     void convertsPicturesToTheChannelsAndScaleOfTheDataSet() throws IOException {
         TestSamples.export(
                 root,

@@ -22,6 +22,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.Modality;
@@ -119,6 +120,32 @@ class PredictionTest {
         TestVolume mask = TestVolume.readLabels(out.resolve("p1.nii.gz"));
         assertThat(Set.copyOf(mask.voxels())).containsExactlyInAnyOrder(0, 3);
         assertThat(mask.dice(truth(2, 0))).isGreaterThan(0.9);
+    }
+
+    @Test
+    void refusesSeveralChannelFilesForANetworkOfOneChannelButNotANumberedSeries() throws IOException {
+        learn(1, Fit.CROP, 0, 0, 1);
+        for (String name : List.of("one_0000.png", "two_0000.png", "two_0001.png")) {
+            save(square(SIDE, SIDE, false), name);
+        }
+        assertThat(predict().error()).contains("two_0001.png", "two-0001", "ADG-210");
+
+        Files.move(images.resolve("two_0001.png"), images.resolve("two-0001.png"));
+        for (int i = 0; i < 10; i++) {
+            save(square(SIDE, SIDE, false), "frame_000" + i + ".png");
+        }
+        assertThat(predict().exitCode()).isZero();
+        assertThat(out.toFile().list()).hasSize(13).contains("one.png", "two.png", "two-0001.png", "frame_0000.png");
+    }
+
+    @Test
+    void namesTheChannelsThatItGuessesOrSkips() throws IOException {
+        learn(ofVolumes("T1"), 0);
+        scan(2).write(images.resolve("p_0000.nii"));
+        scan(2).write(images.resolve("p_0001.nii"));
+        new DatasetJson(Map.of(0, "ADC", 1, "T1w"), Map.of()).writeTo(folder, 1, ".nii", List.of());
+
+        assertThat(String.join(" ", warnings())).contains("T1w is read as T1", "[ADC] are not used");
     }
 
     @Test

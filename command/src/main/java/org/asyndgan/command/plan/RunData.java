@@ -69,7 +69,7 @@ final class RunData {
                 }
                 sums.addAll(link(files.label(), fresh, site.name() + "/labels/" + name));
                 manifest.add(QUOTED.format(name) + "," + site.name() + "," + files.split() + ","
-                        + QUOTED.format(files.patient().orElse("")));
+                        + QUOTED.format(files.declaredPatient().orElse("")));
             }
             if (!site.description().equals(DatasetJson.NONE)) {
                 site.description()

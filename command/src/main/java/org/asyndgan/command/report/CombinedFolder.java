@@ -28,6 +28,8 @@ import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.volume.Slices;
 
 /** Writes a hospital's own cases together with the synthetic ones as one nnU-Net data set, for the owner only. */
@@ -61,7 +63,11 @@ public final class CombinedFolder {
      * @throws CodedException ADG-712 if it cannot be written; ADG-207 or 210 if a case does not fit the run; ADG-220 if
      *     a site's class names contradict the run's
      */
-    public List<String> write(DatasetFolder own, Path out, Set<WarningCode> accepted) {
+    public List<String> write(DatasetFolder sites, Path out, Set<WarningCode> accepted) {
+        DatasetFolder own = sites.numberedAs(run.classTable());
+        Inspection names = NameCheck.of(own, run.dataset());
+        names.requireAccepted(accepted);
+        lines.addAll(names.findings());
         if (!accepted.contains(WarningCode.CLASS_NAMES)) {
             synthetic.requireSameClasses(own);
         }
@@ -188,5 +194,6 @@ public final class CombinedFolder {
         missingChannels.forEach((channel, cases) -> lines.add("Warning: " + cases + " cases of " + site.name()
                 + " lack the channel " + channel + ", which was written as background."));
         missingChannels.clear();
+        site.skipped().warnings(site.name()).forEach(warning -> lines.add(warning.toString()));
     }
 }

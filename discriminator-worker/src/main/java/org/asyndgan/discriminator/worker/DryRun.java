@@ -88,11 +88,13 @@ final class DryRun {
         this.local = local;
     }
 
-    /** Writes the files and returns the summary. */
+    /** Writes the files and returns the summary, after any guesses about names. */
     String write(Path folder) {
         CaseCache cache = SiteImages.cache(state, site + ".dry-run");
         try {
-            return write(folder, SiteImages.read(properties, state, cache, run, 0));
+            List<String> lines = new ArrayList<>(SiteImages.names(properties, state, run));
+            lines.add(write(folder, SiteImages.read(properties, state, cache, run, 0)));
+            return String.join("\n", lines);
         } finally {
             cache.discard();
         }

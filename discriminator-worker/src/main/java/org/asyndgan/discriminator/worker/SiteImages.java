@@ -11,6 +11,7 @@ import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -18,6 +19,8 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -92,7 +95,11 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
     private static SiteImages load(
             SiteProperties properties, Path state, CaseCache cache, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
-        SiteFolder folder = list(properties, state);
+        SiteFolder folder = list(properties, state).numberedAs(run.classTable());
+        DatasetFolder alone = new DatasetFolder(Path.of(properties.data()), List.of(folder));
+        Inspection channels = NameCheck.ofChannels(alone, run.dataset());
+        channels.findings().forEach(finding -> LOG.warn("{}", finding));
+        channels.requireAccepted(properties.accepted());
         boolean skipsBody = run.image().body() && !properties.findsBody(run);
         DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
         var progress = new LoadProgress(run, folder, heldBytes);
@@ -106,10 +113,17 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         }
         int warnings = read.inspection().warnings().size();
         if (warnings > 0) {
-            LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
+            LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.accepted());
         return new SiteImages(run, dataset, measured, progress.heapBytes(), progress.smallest());
+    }
+
+    /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */
+    static List<String> names(SiteProperties properties, Path state, RunSettings run) {
+        SiteFolder folder = list(properties, state).numberedAs(run.classTable());
+        return NameCheck.of(new DatasetFolder(Path.of(properties.data()), List.of(folder)), run.dataset())
+                .findings();
     }
 
     /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */

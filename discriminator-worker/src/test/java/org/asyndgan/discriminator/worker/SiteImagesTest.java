@@ -83,6 +83,22 @@ class SiteImagesTest {
     }
 
     @Test
+    void matchesItsNamesToTheRunsAndSaysSoInTheDryRun() throws IOException {
+        for (int i = 0; i < 2; i++) {
+            Files.delete(folder.resolve("data/labels/doe-" + i + ".nii"));
+            write("labels/doe-" + i + "/Lesion.nii", p -> distance(p) < 3 ? 1 : 0);
+            write("labels/doe-" + i + "/couch.nii", p -> distance(p) > 20 ? 1 : 0);
+            write("images/doe-" + i + "_0001.nii", p -> distance(p) < 10 ? 100 + p % 89 : 0);
+        }
+        new DatasetJson(Map.of(0, "T1w", 1, "ADC"), Map.of()).writeTo(folder.resolve("data"), 2, ".nii", List.of());
+
+        String summary = dryRun(RUN.with("image.classNames", List.of("background", "lesion")), Map.of());
+
+        assertThat(summary).contains("T1w is read as T1", "Lesion is read as lesion", "[ADC] are not used", "couch");
+        assertThat(sharedClasses()).containsExactly(0, 1, 2);
+    }
+
+    @Test
     void declinesARunWithASiteCodeIfItLacksAChannel() {
         RunSettings run = RUN.with("image.channels", List.of("T1", "T2"));
 

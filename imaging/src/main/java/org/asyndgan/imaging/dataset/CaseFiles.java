@@ -3,8 +3,6 @@ package org.asyndgan.imaging.dataset;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The paths of one case: a picture or a volume, and its label.
@@ -13,9 +11,6 @@ import java.util.regex.Pattern;
  * @param metadata the other manifest columns by name, such as {@code patient}
  */
 public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, String> metadata) {
-
-    /** BIDS file names, such as sub-01_ses-02_T1w. */
-    private static final Pattern SUBJECT = Pattern.compile("(sub-[A-Za-z0-9]+)(_.*)?");
 
     public CaseFiles {
         metadata = Map.copyOf(metadata);
@@ -35,17 +30,19 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
         return scan.first();
     }
 
-    /** The patient: the manifest's id, or else the BIDS subject, or else a volume's name. It never leaves the site. */
-    public Optional<String> patient() {
-        Matcher subject = SUBJECT.matcher(name());
-        return Optional.ofNullable(metadata.get("patient"))
-                .filter(name -> !name.isBlank())
-                .or(() -> subject.matches() ? Optional.of(subject.group(1)) : Optional.empty())
-                .or(() -> Optional.of(name()).filter(name -> scan.isVolume()));
+    /** The patient's id in the manifest. Unlike a file name, it means the same person at every site. */
+    public Optional<String> declaredPatient() {
+        return Optional.ofNullable(metadata.get("patient")).filter(id -> !id.isBlank());
     }
 
-    /** The unit of splitting and scoring: the patient if known, otherwise the case itself. */
+    /** The {@link #group}, if it is known to be a patient: for pictures a guess is not enough. It never leaves the site. */
+    public Optional<String> patient() {
+        boolean isKnown = declaredPatient().isPresent() || scan.isVolume() || PatientNames.isBids(name());
+        return isKnown ? Optional.of(group()) : Optional.empty();
+    }
+
+    /** The unit of splitting and scoring: the manifest's patient, or else the one in the name, or else the case itself. */
     public String group() {
-        return patient().orElse(name());
+        return declaredPatient().orElseGet(() -> PatientNames.patientIn(name()));
     }
 }

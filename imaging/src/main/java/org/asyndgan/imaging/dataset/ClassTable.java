@@ -3,7 +3,6 @@ package org.asyndgan.imaging.dataset;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -78,14 +77,25 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
     /** Whether a name has two values, or a value other than the background has unrelated names. */
     public static boolean disagree(Map<Integer, String> one, Map<Integer, String> other) {
         return one.keySet().stream().anyMatch(a -> other.keySet().stream().anyMatch(b -> {
-            boolean isShared = !Collections.disjoint(parts(one.get(a)), parts(other.get(b)));
-            return a.equals(b) ? a > 0 && !isShared : isShared;
+            boolean isShared = !Collections.disjoint(keys(one.get(a)), keys(other.get(b)));
+            return a.equals(b) ? a > 0 && !isShared : isShared && !one.get(a).equals(other.get(a));
         }));
     }
 
     /** Splits the name of classes that a label mapping has merged. */
     private static List<String> parts(String name) {
-        return List.of(name.toLowerCase(Locale.ROOT).split(" or "));
+        return List.of(name.split(" or ", -1));
+    }
+
+    private static List<String> keys(String name) {
+        return parts(name).stream().map(Names::classKey).toList();
+    }
+
+    /** The label value of each class name. */
+    Map<String, Integer> valuesByName() {
+        Map<String, Integer> byName = new TreeMap<>();
+        new TreeMap<>(names).forEach((value, name) -> parts(name).forEach(part -> byName.put(part, value)));
+        return byName;
     }
 
     /** The label values of a mask, row-major: the inverse of {@link #read}. */

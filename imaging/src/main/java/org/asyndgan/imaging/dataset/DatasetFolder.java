@@ -76,7 +76,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         }
         sites.sort(Comparator.comparing(SiteFolder::name));
         requireUniqueNames(root, sites);
-        return new DatasetFolder(root, sites, others(root, names));
+        return new DatasetFolder(root, Structures.numberedAlike(sites), others(root, names));
     }
 
     /** Rejects folders named train, val and test, because treating them as sites would train on every split. */
@@ -139,6 +139,12 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         }
         return new DatasetFolder(
                 root, sites.stream().map(site -> site.with(mapping)).toList(), skipped);
+    }
+
+    /** Returns a copy whose sites are {@linkplain SiteFolder#numberedAs numbered as in a run}. */
+    public DatasetFolder numberedAs(ClassTable run) {
+        return new DatasetFolder(
+                root, sites.stream().map(site -> site.numberedAs(run)).toList(), skipped);
     }
 
     /** Class names by label value; the first site wins if sites disagree. */

@@ -1,8 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -10,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,19 +22,23 @@ import org.asyndgan.base.FileErrors;
  *
  * @param channelNames channel names by index, from 0
  * @param labels label values by name; an entry with several values is a region, such as the whole tumour
+ * @param isInferred whether the labels are not declared but taken from the {@link Structures}, so that any values will do
  */
-public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels) {
+public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels, boolean isInferred) {
 
     public static final String FILE_NAME = "dataset.json";
     public static final DatasetJson NONE = new DatasetJson(Map.of(), Map.of());
 
     private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED)
-            .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
+            .enable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED);
 
     public DatasetJson {
         channelNames = Collections.unmodifiableMap(new TreeMap<>(channelNames));
         labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
+    }
+
+    public DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels) {
+        this(channelNames, labels, false);
     }
 
     /**
@@ -57,12 +60,10 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
                 if (label.getKey().matches("\\d+") && label.getValue().isTextual()) {
                     labels.put(label.getValue().asText(), List.of(Integer.valueOf(label.getKey())));
                 } else {
-                    labels.put(label.getKey(), List.of(JSON.treeToValue(label.getValue(), Integer[].class)));
+                    labels.put(label.getKey(), values(label.getKey(), label.getValue()));
                 }
             }
-            String key = isDecathlon ? "modality" : "channel_names";
-            JsonNode channels = root.has(key) ? root.get(key) : JSON.createObjectNode();
-            return new DatasetJson(JSON.convertValue(channels, new TypeReference<Map<Integer, String>>() {}), labels);
+            return new DatasetJson(channels(root.path(isDecathlon ? "modality" : "channel_names")), labels);
         } catch (JsonProcessingException | RuntimeException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
@@ -74,6 +75,38 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileErrors.reason(e) + ".", e);
         }
+    }
+
+    private static List<Integer> values(String name, JsonNode node) {
+        List<Integer> values = new ArrayList<>();
+        for (JsonNode value : node.isArray() ? node : List.of(node)) {
+            if (!value.asText().matches("\\d{1,5}(\\.0)?")) {
+                throw new IllegalArgumentException("the label " + name + " has the value " + value);
+            }
+            values.add(value.asInt());
+        }
+        return values;
+    }
+
+    /** Reads names by number or numbers by name. Names in a list or under other keys are numbered in order. */
+    private static Map<Integer, String> channels(JsonNode node) {
+        List<String> keys = node.properties().stream().map(Map.Entry::getKey).toList();
+        boolean isNumbered = node.isObject() && keys.stream().allMatch(key -> key.matches("\\d{1,4}"));
+        Map<Integer, String> names = new TreeMap<>();
+        for (JsonNode value : node.isValueNode() ? List.of(node) : node) {
+            int index = names.size();
+            if (isNumbered && value.isValueNode()) {
+                names.put(Integer.valueOf(keys.get(index)), value.asText());
+            } else if (node.isObject() && value.isInt()) {
+                names.put(value.asInt(), keys.get(index));
+            } else if (value.isTextual()) {
+                names.put(index, value.asText());
+            }
+            if (names.size() == index) {
+                throw new IllegalArgumentException("the channel " + value + " lacks a name or a number of its own");
+            }
+        }
+        return names;
     }
 
     /** The entries with one label value. */

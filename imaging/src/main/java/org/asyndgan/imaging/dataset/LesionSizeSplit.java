@@ -51,7 +51,7 @@ public final class LesionSizeSplit {
                     .flatMap(patient -> patient.cases().stream())
                     .toList();
             String name = String.format(Locale.ROOT, "size-%02d", i + 1);
-            var none = new SkippedFiles(Map.of(), Map.of(), List.of());
+            var none = new SkippedFiles(Map.of(), Map.of(), List.of(), List.of());
             sites.add(new SiteFolder(name, cases, first.labelMapping(), first.description(), none));
         }
         sites.removeIf(site -> site.cases().isEmpty());

@@ -46,9 +46,8 @@ public record LoadedCase(
         }
         if (file.scan().isVolume()) {
             Scan scan = Scan.read(file.scan(), plane);
-            RawImage label = scan.volume()
-                    .orElseThrow()
-                    .labels(file.label(), site.description().classes());
+            RawImage label =
+                    scan.volume().orElseThrow().labels(file.label(), Structures.values(file, site.description()));
             return mapped(site, file, scan, label, false, false);
         }
         requireSameSize(file);

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -187,11 +186,7 @@ public final class Scan {
     }
 
     private String nameOf(int number) {
-        String name = files.channelNames().getOrDefault(number, isUnnamedCt() ? "CT" : Integer.toString(number));
-        // nnU-Net allows a name twice, such as CT for two phases.
-        boolean isRepeated = files.channelNames().entrySet().stream()
-                .anyMatch(other -> other.getKey() < number && other.getValue().equalsIgnoreCase(name));
-        return Modality.nameOf(isRepeated ? name + "_" + number : name);
+        return isUnnamedCt() ? "CT" : files.channelName(number);
     }
 
     /**
@@ -203,24 +198,15 @@ public final class Scan {
     public int[] positionsOf(DatasetSettings run) {
         List<String> wanted = Modality.names(run.channels());
         List<Integer> numbers = List.copyOf(channels.keySet());
-        boolean isPictureRun = run.isRgb() || wanted.equals(Modality.GREY);
-        boolean isNamed =
-                !files.channelNames().isEmpty() && !isSinglePicture() && !(isPictureRun && numbers.size() == 1);
-        List<String> own = channelNames().stream()
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .toList();
-        int[] positions = new int[wanted.size()];
-        for (int c = 0; c < positions.length; c++) {
-            positions[c] = isNamed ? own.indexOf(wanted.get(c).toLowerCase(Locale.ROOT)) : numbers.indexOf(c);
-            if (isPictureRun && numbers.size() == 1) {
-                positions[c] = 0;
-            }
+        int[] positions;
+        if (numbers.size() == 1 && (run.isRgb() || wanted.equals(Modality.GREY))) {
+            positions = ChannelMatcher.asPicture(wanted.size());
+        } else if (files.channelNames().isEmpty() || isSinglePicture()) {
+            positions = ChannelMatcher.byNumber(numbers, wanted.size());
+        } else {
+            positions = ChannelMatcher.byName(channelNames(), wanted);
         }
-        boolean isAmbiguous = !isNamed && !isPictureRun && numbers.equals(List.of(0)) && wanted.size() > 1;
-        if (Arrays.stream(positions).allMatch(position -> position < 0)
-                || isAmbiguous
-                || (!isNamed && !isPictureRun && channels.lastKey() >= wanted.size())
-                || (!isNamed && numbers.size() > wanted.size())) {
+        if (Arrays.stream(positions).allMatch(position -> position == ChannelMatcher.MISSING)) {
             throw mismatch("has the channels " + channelNames() + ", but the run has " + wanted
                     + ". Name the channels in a dataset.json, or use a run with --image-channels "
                     + String.join(",", channelNames()));

@@ -69,6 +69,21 @@ public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer
                         + " have the same base name, by which images and labels are paired. Rename one of them.");
     }
 
+    /** The valid and unique name of a channel; a numbered name if {@code dataset.json} has none. */
+    public String channelName(int number) {
+        String name = channelNames.getOrDefault(number, Integer.toString(number));
+        // nnU-Net allows a name twice, such as CT for two phases.
+        boolean isRepeated = channelNames.entrySet().stream()
+                .anyMatch(other -> other.getKey() < number
+                        && Names.channelKey(other.getValue()).equals(Names.channelKey(name)));
+        return Modality.nameOf(isRepeated ? name + "_" + number : name);
+    }
+
+    /** The valid names of all channels that {@code dataset.json} lists, in order. */
+    public List<String> declaredChannels() {
+        return channelNames.keySet().stream().sorted().map(this::channelName).toList();
+    }
+
     /** The file of the first channel. */
     public Path first() {
         return files.get(files.firstKey());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -80,6 +81,24 @@ public record SiteFolder(
 
     public SiteFolder with(LabelMapping mapping) {
         return new SiteFolder(name, cases, mapping.of(name), description, skipped);
+    }
+
+    /** Returns the site with its {@link Structures} numbered as in a run. Call it after {@link #with(LabelMapping)}. */
+    public SiteFolder numberedAs(ClassTable run) {
+        return Structures.numberedAs(this, run);
+    }
+
+    /** The mapped label values, except 0, for which a case has a file or a segment; empty for an ordinary label map. */
+    public Optional<Set<Integer>> structuresOf(CaseFiles files) {
+        Map<String, Integer> values = Structures.values(files, description);
+        if (values.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(values.values().stream()
+                .filter(value -> value != 0)
+                .map(labelMapping::becomes)
+                .filter(value -> value != 0)
+                .collect(Collectors.toSet()));
     }
 
     public SiteFolder named(String other) {

@@ -6,28 +6,26 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
-/** Matches a site's images and labels by NFC-normalised base name, and counts skipped files. Use only once. */
+/** Matches a site's images and labels by {@linkplain LabelPairing base name}, and counts skipped files. Use only once. */
 final class SiteScanner {
 
     private final Path folder;
     private final SkippedFiles.Count skipped = new SkippedFiles.Count();
     private final List<Path> unsupported = new ArrayList<>();
-    private final Map<String, Path> labels = new TreeMap<>();
+    private final Map<String, Path> labels;
     private final Map<String, ScanFiles> images;
     private final DatasetJson declared;
 
@@ -35,20 +33,22 @@ final class SiteScanner {
         this.folder = folder;
         this.declared = DatasetJson.in(folder);
         List<Path> imageFiles = entries("images");
+        Map<String, Path> byName = new TreeMap<>();
         for (Path label : entries("labels")) {
             String name = ScanFiles.baseName(label).orElse(Listing.name(label));
-            Path duplicate = labels.put(name, label);
+            Path duplicate = byName.put(name, label);
             if (duplicate != null) {
                 throw ScanFiles.duplicate(duplicate, label);
             }
         }
         boolean isNnUnet = NnUnet.isOne(folder);
+        LabelPairing pairing = new LabelPairing(byName);
         this.images = ScanFiles.group(
                 imageFiles,
-                name -> !labels.containsKey(name + "_0000")
-                        && !labels.containsKey(name + "_0001")
-                        && (isNnUnet || labels.containsKey(name)),
+                name -> IntStream.range(0, 10).noneMatch(c -> pairing.hasLabel(name + "_000" + c))
+                        && (isNnUnet || pairing.hasLabel(name)),
                 declared.channelNames());
+        this.labels = pairing.byImage(images.keySet());
         countBeside();
     }
 
@@ -56,8 +56,10 @@ final class SiteScanner {
         if (images.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
-                    "Folder " + sub("images") + " contains no image" + others(path -> path.startsWith(sub("images")))
-                            + ". The supported formats are " + ScanFiles.FORMATS + ".");
+                    "Folder " + sub("images") + " contains no image"
+                            + unsupported(path -> path.startsWith(sub("images")) && !SkippedFiles.isHidden(path))
+                                    .map(SiteScanner::howToConvert)
+                                    .orElse(". The supported formats are " + ScanFiles.FORMATS + "."));
         }
         List<CaseFiles> found = manifest.isPresent() ? listed(called, manifest.get()) : paired();
         Set<String> tested = heldOut.of(
@@ -75,23 +77,11 @@ final class SiteScanner {
                 NnUnet.site(folder, called),
                 cases,
                 LabelMapping.NONE,
-                declared.withClasses(
-                                ColourTable.in(folder).map(ColourTable::names).orElse(Map.of()))
-                        .withClasses(segments(cases)),
+                Structures.infer(
+                        declared.withClasses(
+                                ColourTable.in(folder).map(ColourTable::names).orElse(Map.of())),
+                        cases),
                 skipped.total(manifest.map(Manifest::unusedColumns).orElse(List.of())));
-    }
-
-    /** Numbers the named segments of all label files alphabetically, after the classes of {@code dataset.json}. */
-    private Map<String, Integer> segments(List<CaseFiles> cases) {
-        SortedSet<String> names = new TreeSet<>();
-        cases.stream()
-                .filter(files -> files.scan().isVolume())
-                .forEach(files -> names.addAll(VolumeFiles.segmentNames(files.label())));
-        names.removeAll(declared.classes().keySet());
-        int last = declared.classes().values().stream().max(Integer::compare).orElse(0);
-        Map<String, Integer> values = new LinkedHashMap<>();
-        names.forEach(name -> values.put(name, last + values.size() + 1));
-        return values;
     }
 
     /** Returns all cases. Their split is null unless their folder implies one. */
@@ -119,23 +109,31 @@ final class SiteScanner {
     }
 
     private DatasetException unpaired(String subject, String lacking, String name) {
-        String others = others(path -> path.getParent().getFileName().toString().startsWith(lacking)
-                && (path.getFileName() + ".").startsWith(name + "."));
+        Optional<Path> other =
+                unsupported(path -> path.getParent().getFileName().toString().startsWith(lacking)
+                        && new LabelPairing(Map.of(Listing.name(path).replaceFirst("\\.\\D.*", ""), path))
+                                .hasLabel(name));
         return new DatasetException(
                 ErrorCode.UNPAIRED_FILE,
-                subject + " has no " + lacking + " named " + name + " in " + sub(lacking + "s") + others
-                        + (others.isEmpty()
-                                ? ". Add it, or remove the file."
-                                : ". Convert it to " + ScanFiles.FORMATS + "."));
+                subject + " has no " + lacking + " named " + name + " in " + sub(lacking + "s")
+                        + other.map(SiteScanner::howToConvert)
+                                .orElse(
+                                        ". Rename the files of a case alike (the label CASE, and the image CASE or its channels"
+                                                + " CASE_0000, CASE_0001 and so on), or add the missing one. A manifest.csv can leave files out."));
     }
 
-    /** Names the first matching entry of an unsupported type, for a message. */
-    private String others(Predicate<Path> matches) {
-        return unsupported.stream()
-                .filter(matches)
-                .findFirst()
-                .map(path -> " in a supported format, only " + path.getFileName())
-                .orElse("");
+    private Optional<Path> unsupported(Predicate<Path> matches) {
+        return unsupported.stream().filter(matches).findFirst();
+    }
+
+    /** Completes a message about a missing file, in whose place there is an unsupported entry. */
+    private static String howToConvert(Path entry) {
+        String only = " in a supported format, only " + entry.getFileName();
+        if (Files.isDirectory(entry) && Listing.all(entry).stream().anyMatch(SiteFolder::isImage)) {
+            return only + ", a folder of pictures. Stack slices into one volume, " + entry.getFileName()
+                    + ".nii.gz, as docs/troubles.md shows under ADG-204. Otherwise use one picture per case, without subfolders.";
+        }
+        return only + ". Convert it to " + ScanFiles.FORMATS + ".";
     }
 
     private Path sub(String kind) {
@@ -181,9 +179,11 @@ final class SiteScanner {
         }
         Set<ScanFiles> used = cases.stream().map(CaseFiles::scan).collect(Collectors.toSet());
         Stream.concat(
-                        images.values().stream().filter(scan -> !used.contains(scan)),
+                        images.values().stream()
+                                .filter(scan -> !used.contains(scan))
+                                .map(ScanFiles::first),
                         labels.values().stream().filter(label -> !labelled.containsKey(label)))
-                .forEach(unlisted -> skipped.add(SkippedFiles.Reason.NOT_LISTED));
+                .forEach(skipped::addUnlisted);
         cases.sort(Comparator.comparing(CaseFiles::name));
         return cases;
     }
@@ -215,9 +215,15 @@ final class SiteScanner {
                                 + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
             }
             for (Path entry : Listing.all(folder.resolve(kind + ending))) {
-                if (ScanFiles.baseName(entry).isPresent()
-                        || (kind.equals("labels") && VolumeFiles.isSegmentFolder(entry))) {
+                if (ScanFiles.baseName(entry).isPresent()) {
                     entries.add(Listing.requireDecodable(entry));
+                } else if (kind.equals("labels") && VolumeFiles.isSegmentFolder(entry)) {
+                    entries.add(Listing.requireDecodable(entry));
+                    Listing.all(entry).stream()
+                            .filter(file -> !Files.isRegularFile(file)
+                                    || VolumeFiles.baseName(file).isEmpty())
+                            .filter(file -> !VolumeFiles.isCompanion(file))
+                            .forEach(skipped::addInside);
                 } else if (!VolumeFiles.isCompanion(entry)) {
                     skipped.addInside(entry);
                     unsupported.add(entry);

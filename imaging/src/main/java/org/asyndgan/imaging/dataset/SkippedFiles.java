@@ -11,15 +11,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.volume.Listing;
 
 /**
  * Counts the ignored entries of a site's folder for reporting.
  *
  * @param counts by reason, without zeros
  * @param types unsupported files by extension, such as {@code .npy}
+ * @param images the skipped entries that are or contain images
  * @param columns unused manifest columns
  */
-public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> types, List<String> columns) {
+public record SkippedFiles(
+        Map<Reason, Integer> counts, Map<String, Integer> types, List<Path> images, List<String> columns) {
+
+    /** The levels of a skipped folder that are searched for images. */
+    private static final int SEARCH_DEPTH = 2;
 
     private static final String WEBP = ".webp";
 
@@ -29,6 +36,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
     public SkippedFiles {
         counts = Map.copyOf(counts);
         types = Map.copyOf(types);
+        images = List.copyOf(images);
         columns = List.copyOf(columns);
     }
 
@@ -96,7 +104,53 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
                             + " folders inside images and labels are not searched; move their files up and give them unique"
                             + " names."));
         }
+        if (!images.isEmpty()) {
+            warnings.add(
+                    new Warning(
+                            WarningCode.SKIPPED_FILES,
+                            "Site " + site + ": " + images.size() + " files or folders with images are skipped ("
+                                    + Listing.some(images.stream()
+                                            .map(Listing::name)
+                                            .distinct()
+                                            .toList())
+                                    + "). A case needs an image and a label in their folders, and a line in the manifest, if any."));
+        }
         return warnings;
+    }
+
+    /** Returns a warning if folders beside the sites contain images. */
+    public static List<Warning> warnings(DatasetFolder data) {
+        List<String> folders = data.skipped().stream()
+                .filter(name -> holdsImages(data.root().resolve(name), SEARCH_DEPTH))
+                .toList();
+        if (folders.isEmpty()) {
+            return List.of();
+        }
+        return List.of(new Warning(
+                WarningCode.SKIPPED_FILES,
+                "The folders " + String.join(", ", folders)
+                        + " contain images but are skipped. A site needs the subfolders"
+                        + " images and labels, and lines in the manifest, if any."));
+    }
+
+    private static boolean holdsImages(Path entry, int depth) {
+        if (isHidden(entry)) {
+            return false;
+        }
+        try {
+            return ScanFiles.baseName(entry).isPresent()
+                    || (depth > 0
+                            && Files.isDirectory(entry)
+                            && Listing.all(entry).stream().anyMatch(inner -> holdsImages(inner, depth - 1)));
+        } catch (CodedException e) {
+            // An unreadable folder that is not used must not stop a run.
+            return false;
+        }
+    }
+
+    static boolean isHidden(Path entry) {
+        String name = entry.getFileName().toString();
+        return name.startsWith(".") || SYSTEM.contains(name.toLowerCase(Locale.ROOT));
     }
 
     /** Accumulates the counts while a folder is listed. */
@@ -104,8 +158,14 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
 
         private final Map<Reason, Integer> counts = new EnumMap<>(Reason.class);
         private final Map<String, Integer> types = new TreeMap<>();
+        private final List<Path> images = new ArrayList<>();
 
-        void add(Reason reason) {
+        void addUnlisted(Path entry) {
+            add(Reason.NOT_LISTED);
+            images.add(entry);
+        }
+
+        private void add(Reason reason) {
             counts.merge(reason, 1, Integer::sum);
         }
 
@@ -119,6 +179,9 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
 
         void addBeside(Path entry) {
             add(isHidden(entry) ? Reason.HIDDEN : Reason.BESIDE);
+            if (holdsImages(entry, SEARCH_DEPTH)) {
+                images.add(entry);
+            }
         }
 
         private static Reason reason(Path entry) {
@@ -131,11 +194,6 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
             return Files.isDirectory(entry) ? Reason.FOLDER : Reason.OTHER_TYPE;
         }
 
-        private static boolean isHidden(Path entry) {
-            String name = entry.getFileName().toString();
-            return name.startsWith(".") || SYSTEM.contains(name.toLowerCase(Locale.ROOT));
-        }
-
         private static String type(Path entry) {
             String name = entry.getFileName().toString();
             int dot = name.lastIndexOf('.');
@@ -143,7 +201,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         }
 
         SkippedFiles total(List<String> columns) {
-            return new SkippedFiles(counts, types, columns);
+            return new SkippedFiles(counts, types, images, columns);
         }
     }
 }

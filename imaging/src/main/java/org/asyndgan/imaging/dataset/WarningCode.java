@@ -11,6 +11,10 @@ public enum WarningCode {
     BROKEN_LINKS(Severity.MINOR),
     SKIPPED_FILES(Severity.MINOR),
     SITE_NAME(Severity.MINOR),
+    SYNONYMS(Severity.SERIOUS),
+    UNUSED_CHANNEL(Severity.MINOR),
+    UNUSED_CLASS(Severity.MINOR),
+    UNUSED_STRUCTURE(Severity.MINOR),
 
     SHARED_IMAGES(Severity.SERIOUS),
     SHARED_MASKS(Severity.SERIOUS),

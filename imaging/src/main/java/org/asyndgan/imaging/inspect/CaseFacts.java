@@ -92,6 +92,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
             int pixels,
             int background,
             boolean whiteZero,
+            List<String> hiddenSegments,
             LabelSurvey survey,
             LabelCoverage coverage,
             Map<Integer, double[]> moments) {
@@ -105,6 +106,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
                     label.size(),
                     label.histogram()[0],
                     loaded.isWhiteZero(),
+                    loaded.scan().volume().map(Slices::hiddenSegments).orElse(List.of()),
                     survey,
                     LabelCoverage.of(loaded),
                     Laterality.moments(label, loaded.scan().height()));

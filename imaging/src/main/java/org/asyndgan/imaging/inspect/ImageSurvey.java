@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Names;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
@@ -101,7 +101,7 @@ public final class ImageSurvey {
     }
 
     private static String key(String name) {
-        return name.toLowerCase(Locale.ROOT);
+        return Names.channelKey(name);
     }
 
     /** Whether some cases lack a channel that others have. */

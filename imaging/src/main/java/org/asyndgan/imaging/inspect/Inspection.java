@@ -8,13 +8,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Names;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.SiteName;
+import org.asyndgan.imaging.dataset.SkippedFiles;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
@@ -65,7 +68,15 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             lines.add("  " + note);
             remarks.add(note);
         }
-        return new Inspection(lines, remarks, warnings(folder, summary));
+        return new Inspection(lines, remarks, warnings(folder, summary)).plus(NameCheck.of(folder));
+    }
+
+    /** Returns this report followed by another. */
+    public Inspection plus(Inspection other) {
+        return new Inspection(
+                Stream.concat(lines.stream(), other.lines.stream()).toList(),
+                Stream.concat(remarks.stream(), other.remarks.stream()).toList(),
+                Stream.concat(warnings.stream(), other.warnings.stream()).toList());
     }
 
     private static List<String> ofAllSites(DatasetFolder folder, DatasetSummary summary) {
@@ -98,6 +109,12 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             all.add("No problems found.");
         }
         return all;
+    }
+
+    /** The remarks and the warnings, without the summary. */
+    public List<String> findings() {
+        return Stream.concat(remarks.stream(), warnings.stream().map(Warning::toString))
+                .toList();
     }
 
     /** The warnings that make scores unreliable. */
@@ -149,6 +166,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             warnings.add(new Warning(WarningCode.NO_TEST_CASES, "There are no test cases, so nothing can be scored."));
         }
         warnings.addAll(PatientOverlap.warnings(folder));
+        warnings.addAll(SkippedFiles.warnings(folder));
         warnings.addAll(summary.images().warnings());
         warnings.addAll(channels(summary));
         warnings.addAll(conventions(summary));
@@ -205,7 +223,8 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 boolean isAlone = summary.sites().stream()
                         .filter(other -> !other.name().equals(site.name()))
                         .flatMap(other -> Modality.names(other.images().channels()).stream())
-                        .noneMatch(name -> own.stream().anyMatch(name::equalsIgnoreCase));
+                        .noneMatch(
+                                name -> own.stream().map(Names::channelKey).anyMatch(Names.channelKey(name)::equals));
                 warnings.add(new Warning(
                         isAlone ? WarningCode.NO_SHARED_CHANNEL : WarningCode.MISSING_CHANNEL,
                         "Site " + site.name() + " has only the channels " + own + " of " + all

@@ -30,6 +30,7 @@ final class SiteSurvey {
     private static final double SWAPPED = 0.1;
 
     private final SiteFolder folder;
+    private final UnusedInputs unused;
     private final boolean isByIndex;
     private final Map<Integer, String> colours = new TreeMap<>();
     private final LabelSurvey labels = new LabelSurvey();
@@ -55,6 +56,7 @@ final class SiteSurvey {
         this.duplicates = duplicates;
         this.folder = folder;
         this.annotation = new AnnotationSurvey(folder);
+        this.unused = new UnusedInputs(folder);
         this.isByIndex = reading.isByIndex();
         List<String> table = reading.colours();
         for (int i = 0; i < table.size(); i++) {
@@ -66,6 +68,7 @@ final class SiteSurvey {
     void add(CaseFiles file, CaseFacts facts) {
         CaseFacts.Pixels image = facts.image();
         CaseFacts.Labels label = facts.label();
+        unused.add(file, facts);
         cases++;
         trainImages += file.split() == Split.TRAIN ? label.coverage().annotatedSlices() : 0;
         annotation.add(file, label.coverage());
@@ -149,6 +152,7 @@ final class SiteSurvey {
     private List<Warning> warnings() {
         String site = "Site " + folder.name();
         List<Warning> warnings = new ArrayList<>(folder.skipped().warnings(folder.name()));
+        warnings.addAll(unused.warnings());
         remarks.stream()
                 .limit(MAX_REMARKS)
                 .forEach(remark -> warnings.add(new Warning(WarningCode.VOLUME_FILES, remark + ".")));

@@ -6,11 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -41,6 +43,7 @@ public final class Slices {
 
     private final List<float[][]> channels = new ArrayList<>();
     private final Set<String> remarks = new LinkedHashSet<>();
+    private final Set<String> hiddenSegments = new TreeSet<>();
 
     private Slices(Path first, Optional<Plane> plane) {
         List<Volume> volumes = VolumeFiles.read(first, Use.IMAGE);
@@ -164,6 +167,11 @@ public final class Slices {
         return grid.spacing(order.axis(0));
     }
 
+    /** Returns the segments of the labels read so far whose class has lost all its voxels to other segments. */
+    public List<String> hiddenSegments() {
+        return List.copyOf(hiddenSegments);
+    }
+
     /** Returns warnings without a full stop, including those about the labels read so far. They name files. */
     public List<String> remarks() {
         return List.copyOf(remarks);
@@ -238,6 +246,7 @@ public final class Slices {
         char[] merged = new char[count() * height() * width()];
         int[] ownerSize = new int[merged.length];
         List<char[]> shared = Files.isDirectory(label) ? List.of() : layers(label, true);
+        Map<String, Integer> marked = new TreeMap<>();
         for (Segment segment : segments) {
             Integer value = segmentValues.get(segment.name());
             if (value == null) {
@@ -245,9 +254,15 @@ public final class Slices {
                         + " is not one of the classes " + Listing.some(new TreeSet<>(segmentValues.keySet()))
                         + ". Rename it, or add it to the labels in dataset.json");
             }
+            if (value == 0) {
+                continue;
+            }
             int[] voxels = voxels(segment, shared.isEmpty() ? layers(segment.file(), false) : shared);
+            if (voxels.length > 0) {
+                marked.put(segment.name(), value);
+            }
             boolean overlaps = false;
-            for (int i = 0; value != 0 && i < voxels.length; i++) {
+            for (int i = 0; i < voxels.length; i++) {
                 int p = voxels[i];
                 overlaps |= merged[p] != 0 && merged[p] != value;
                 if (merged[p] == 0 || voxels.length < ownerSize[p]) {
@@ -259,6 +274,12 @@ public final class Slices {
                 remarks.add("Segments of " + label + " overlap; the smaller one is kept there");
             }
         }
+        BitSet kept = new BitSet();
+        for (char value : merged) {
+            kept.set(value);
+        }
+        marked.values().removeIf(kept::get);
+        hiddenSegments.addAll(marked.keySet());
         return merged;
     }
 

@@ -272,6 +272,8 @@ class VolumeSiteTest {
     void warnsIfSitesNumberTheirStructuresDifferently() throws IOException {
         structures(site, "p1", 40, "liver");
         structures(root.resolve("north"), "p2", 50, "spleen");
+        describe(site, "\"liver\": 1");
+        describe(root.resolve("north"), "\"spleen\": 1");
 
         assertThat(inspection().seriousWarnings())
                 .extracting(Warning::text)

@@ -284,7 +284,7 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains("Site mercy: if the files starting with P0 belong to one patient, that patient is both in and"
+                .contains("Site mercy: if the files named after P0 belong to one patient, that patient is both in and"
                         + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
                         + " patients together. [similar-names]");
     }

@@ -29,8 +29,8 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.ScanFiles;
-import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
@@ -146,12 +146,23 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         Set<String> bases = files.stream()
                 .flatMap(file -> ScanFiles.baseName(file).stream())
                 .collect(Collectors.toSet());
-        // For a network of one channel, or of RGB, pictures NAME_0000 and NAME_0001 are numbered images, not channels.
         boolean hasChannelFiles = names.size() > 1 || (run.channels() > 1 && !run.isRgb());
-        boolean hasVolumes = !files.stream().allMatch(SiteFolder::isImage);
-        Predicate<String> isCase = name ->
-                hasChannelFiles || (bases.contains(name + "_0000") && (hasVolumes || !bases.contains(name + "_0001")));
-        return List.copyOf(ScanFiles.group(files, isCase, names).values());
+        // Numbers beyond the last possible channel count images.
+        Predicate<String> isCase = name -> !bases.contains(name + "_000" + Modality.MAX_CHANNELS)
+                && (hasChannelFiles || bases.contains(name + "_0000"));
+        List<ScanFiles> cases =
+                List.copyOf(ScanFiles.group(files, isCase, names).values());
+        for (ScanFiles scan : cases) {
+            if (!hasChannelFiles && scan.files().size() > 1) {
+                throw new CodedException(
+                        ErrorCode.CHANNEL_MISMATCH,
+                        "The files " + scan.files().values()
+                                + " are named as the channels of one case, but the network takes one file per"
+                                + " case. Pass only the right one, or rename separate images, such as to " + scan.name()
+                                + "-0001.");
+            }
+        }
+        return cases;
     }
 
     private static void check(Scan scan, RunSettings run, Set<String> warnings) {
@@ -165,6 +176,10 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                             + ", but the network needs " + Modality.names(image.modalities()) + ". Add the missing"
                             + " files, or train with --segmentation-augmentation strong,drop-channel=1@0.3.");
         }
+        if (lacksChannel) {
+            warnings.add("Some cases have only the channels " + scan.channelNames() + "; the others are left blank.");
+        }
+        warnings.addAll(NameCheck.ofChannels(scan, run.dataset()).findings());
         scan.volume().ifPresent(volume -> volume.remarks().forEach(remark -> warnings.add(remark + ".")));
         double ratio = (double) Math.min(scan.height(), scan.width()) / image.sourceSize();
         boolean isResized = image.spacing() == 0 && (image.fit() == Fit.RESIZE || image.loadSize() > 0);

@@ -78,7 +78,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         this.inbox = inbox;
         this.telemetry = telemetry;
         this.report = report;
-        List<SiteFolder> sites = TestFolders.find(properties);
+        List<SiteFolder> sites = TestFolders.find(run, properties);
         this.real = TestFolders.read(run, sites, properties, report.isPresent());
         this.test = new TestSet(run, sites, 0);
         this.received = new SampleFile(state, run);

@@ -11,10 +11,15 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.worker.setting.SettingsException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds and reads the real cases in the trainer's test folders. */
 final class TestFolders {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TestFolders.class);
 
     private TestFolders() {}
 
@@ -41,18 +46,25 @@ final class TestFolders {
     }
 
     /** Lists the sites of all test folders. */
-    static List<SiteFolder> find(SegmenterProperties properties) {
+    static List<SiteFolder> find(RunSettings run, SegmenterProperties properties) {
         Map<String, SiteFolder> sites = new TreeMap<>();
         HeldOut heldOut = properties.ownCases() ? HeldOut.FIFTH : HeldOut.ALL;
         for (String folder : properties.testFolders()) {
             for (SiteFolder site : DatasetFolder.open(Path.of(folder), heldOut).sites()) {
                 site.require(Split.TEST, 1);
-                if (sites.put(site.name(), site.with(properties.mapping())) != null) {
+                if (sites.put(site.name(), site.with(properties.mapping()).numberedAs(run.classTable())) != null) {
                     throw SettingsException.refused("--test contains a duplicate site " + site.name() + " in " + folder
                             + "; site names must be unique, so list each site once or rename a folder");
                 }
             }
         }
-        return List.copyOf(sites.values());
+        for (SiteFolder site : sites.values()) {
+            if (run.classTable().contradicts(site.classNames())) {
+                LOG.warn("The test labels' class names differ from the run's; see --label-map site={}", site.name());
+            }
+        }
+        var all = new DatasetFolder(Path.of(""), List.copyOf(sites.values()));
+        NameCheck.ofChannels(all, run.dataset()).findings().forEach(finding -> LOG.warn("{}", finding));
+        return all.sites();
     }
 }

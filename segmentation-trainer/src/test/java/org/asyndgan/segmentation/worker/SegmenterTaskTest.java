@@ -216,8 +216,8 @@ class SegmenterTaskTest implements SampleInbox {
         var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
 
-        SegmentationData asked = TestFolders.read(run, TestFolders.find(properties), properties, true);
-        SegmentationData scoredOn = TestFolders.read(run, TestFolders.find(properties), properties, false);
+        SegmentationData asked = TestFolders.read(run, TestFolders.find(run, properties), properties, true);
+        SegmentationData scoredOn = TestFolders.read(run, TestFolders.find(run, properties), properties, false);
 
         assertThat(asked.training()).hasSize(40);
         assertThat(scoredOn.training()).isEmpty();
@@ -231,7 +231,7 @@ class SegmenterTaskTest implements SampleInbox {
         String data = folder.resolve("data").toString();
         var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(properties), properties, true))
+        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, true))
                 .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
     }
 
@@ -241,7 +241,7 @@ class SegmenterTaskTest implements SampleInbox {
         Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(properties), properties, true))
+        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, true))
                 .hasMessageContainingAll("--own-cases", "manifest", "ADG-503");
     }
 

@@ -1,0 +1,90 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Reduces the names of classes and channels to keys, which are equal if two names differ only in spelling. */
+public final class Names {
+
+    /** A word of camel case, a number, or a sign that carries meaning, as in T2*, CD8+ and CD8-. */
+    private static final Pattern WORD = Pattern.compile(
+            "\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?\\p{Ll}+|[\\p{L}\\p{M}]+|\\d+|-(?![\\p{L}\\d])(?<! -)|[^\\s_.,=()/-]");
+
+    /** Modalities and MR sequences that differ from each other, each with a pattern of its other spellings. */
+    private static final Map<String, String> MODALITIES = Map.ofEntries(
+            Map.entry("t1", "t1(n|native|pre|precontrast)"),
+            Map.entry("t1ce", "t1\\+?(c|ce|gd|gad|post|contrast|postcontrast)|cet1"),
+            Map.entry("t2", "t2[tf]se"),
+            Map.entry("t2*", "t2star"),
+            Map.entry("flair", "t2f|t2flair"),
+            Map.entry("pd", "protondensity"),
+            Map.entry("dwi", "diffusion"),
+            Map.entry("adc", "adcmap"),
+            Map.entry("ct", "computedtomography"),
+            Map.entry("pet", "pt"),
+            Map.entry("r", "red"),
+            Map.entry("g", "green"),
+            Map.entry("b", "blue"));
+
+    private Names() {}
+
+    /** The key of a class: {@code Kidney_L}, {@code left kidney} and {@code mask_KidneyLeft} have the same. */
+    public static String classKey(String name) {
+        // L before a number is a lumbar vertebra.
+        String spelled = String.join(" ", words(name))
+                .replaceAll("^(mask|seg) | (mask|seg)$", "")
+                .replaceAll("\\blt?\\b(?! \\d)", "left")
+                .replaceAll("\\brt?\\b(?! \\d)", "right")
+                .replace("tumour", "tumor")
+                .replaceAll("\\boe(?=dema|sophag)", "e");
+        return joined(spelled).replaceFirst("(.*?)(left|right)", "$2$1");
+    }
+
+    /** The key of a channel: {@code T1} and {@code t1w} have the same, and {@code T1ce} has another. */
+    public static String channelKey(String name) {
+        String key = joined(String.join(" ", words(name)))
+                .replaceFirst("(?<=t1|t2|pd|\\*|star)(weighted|wi|w(?!ater))", "")
+                .replaceFirst("^mri$", "mr");
+        for (Map.Entry<String, String> modality : MODALITIES.entrySet()) {
+            if (key.matches(modality.getValue())) {
+                return modality.getKey();
+            }
+        }
+        return key;
+    }
+
+    /** Whether two channels with different keys may still be the same, because one is not a known modality. */
+    public static boolean mayBeOneChannel(String one, String other) {
+        return !MODALITIES.containsKey(channelKey(one)) || !MODALITIES.containsKey(channelKey(other));
+    }
+
+    /** Finds the name itself among the candidates, or else the only candidate with its key. */
+    static Optional<String> find(String name, Collection<String> candidates, UnaryOperator<String> key) {
+        if (candidates.contains(name)) {
+            return Optional.of(name);
+        }
+        String wanted = key.apply(name);
+        List<String> alike = candidates.stream()
+                .filter(other -> key.apply(other).equals(wanted))
+                .toList();
+        return alike.size() == 1 ? Optional.of(alike.get(0)) : Optional.empty();
+    }
+
+    /** The words and numbers of a name, in lower case. */
+    static List<String> words(String name) {
+        return WORD.matcher(Manifest.composed(name))
+                .results()
+                .map(word -> word.group().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    /** Removes all spaces except those between two numbers. */
+    private static String joined(String words) {
+        return words.replaceAll("(?<!\\d) | (?!\\d)", "");
+    }
+}

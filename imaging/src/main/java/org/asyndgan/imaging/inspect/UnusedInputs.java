@@ -1,0 +1,108 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.volume.Listing;
+
+/** Finds the classes and channels of one site that take no part in training. */
+final class UnusedInputs {
+
+    private final SiteFolder site;
+    private final Set<Integer> trainedValues = new TreeSet<>();
+    private final Set<Integer> heldOutValues = new TreeSet<>();
+    private final Set<Integer> channels = new TreeSet<>();
+    private final Map<String, List<String>> hiddenInCases = new TreeMap<>();
+
+    UnusedInputs(SiteFolder site) {
+        this.site = site;
+    }
+
+    void add(CaseFiles file, CaseFacts facts) {
+        (file.split() == Split.TRAIN ? trainedValues : heldOutValues)
+                .addAll(facts.label().survey().values());
+        // The names in dataset.json do not apply to a grey or RGB picture.
+        boolean isPicture =
+                List.of(Modality.GREY, Modality.RGB).contains(facts.channels().names());
+        channels.addAll(
+                isPicture
+                        ? file.scan().channelNames().keySet()
+                        : facts.channels().numbers());
+        for (String segment : facts.label().hiddenSegments()) {
+            hiddenInCases.computeIfAbsent(segment, name -> new ArrayList<>()).add(file.name());
+        }
+    }
+
+    List<Warning> warnings() {
+        List<Warning> warnings = new ArrayList<>(ofChannels());
+        if (!trainedValues.isEmpty()) {
+            warnings.addAll(ofClasses());
+        }
+        hiddenInCases.forEach(
+                (segment, cases) -> warnings.add(
+                        warning(
+                                WarningCode.UNUSED_STRUCTURE,
+                                "the structure \"" + segment + "\" is completely covered by others in "
+                                        + Listing.some(cases)
+                                        + ". A voxel has one class; to score a union of classes, list it as a region in dataset.json.")));
+        return warnings;
+    }
+
+    private List<Warning> ofClasses() {
+        Map<Integer, String> heldOut = new TreeMap<>();
+        Map<Integer, String> absent = new TreeMap<>(site.classNames());
+        heldOutValues.forEach(value -> heldOut.put(value, absent.getOrDefault(value, "(unnamed)")));
+        heldOut.keySet().removeIf(value -> value == 0 || trainedValues.contains(value));
+        absent.keySet().removeIf(value -> value == 0 || trainedValues.contains(value) || heldOutValues.contains(value));
+        List<Warning> warnings = new ArrayList<>();
+        if (!heldOut.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.UNUSED_CLASS,
+                    "the classes " + Inspection.listed(heldOut)
+                            + " occur only in held-out cases, so the site does not train them."
+                            + " A split column in manifest.csv can move cases to training."));
+        }
+        if (!absent.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.UNUSED_CLASS,
+                    "the classes " + Inspection.listed(absent)
+                            + " occur in no label, so the site does not train them."));
+        }
+        return warnings;
+    }
+
+    private List<Warning> ofChannels() {
+        Map<Integer, String> declared = site.description().channelNames();
+        List<Warning> warnings = new ArrayList<>();
+        declared.forEach((number, name) -> {
+            if (!channels.contains(number)) {
+                warnings.add(warning(
+                        WarningCode.UNUSED_CHANNEL,
+                        "dataset.json lists " + name + " as channel " + number + ", which no case has."));
+            }
+        });
+        for (int number : channels) {
+            if (!declared.isEmpty() && !declared.containsKey(number)) {
+                warnings.add(
+                        warning(
+                                WarningCode.UNUSED_CHANNEL,
+                                "channel number " + number
+                                        + " has no name, so it matches no named channel. Add it to channel_names in dataset.json."));
+            }
+        }
+        return warnings;
+    }
+
+    private Warning warning(WarningCode code, String text) {
+        return new Warning(code, "Site " + site.name() + ": " + text);
+    }
+}
