@@ -28,6 +28,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LesionSizeSplit;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.nn.backend.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -183,6 +184,7 @@ public final class ExperimentCommand implements Runnable {
         RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(fitted, summary));
         screen.show(Inspection.of(files, summary), warnings.accepted());
+        NameCheck.unusedChannels(files, fitted.dataset()).forEach(screen::note);
         References references = LocalReferences.read(fitted, reference, all, epsilon.isPresent(), screen::note);
         RunSettings run = references.pinnedIn(fitted);
         List<ExperimentSettings> splits = new ArrayList<>();

@@ -14,6 +14,7 @@ import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.NameCheck;
 
 /**
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
@@ -94,6 +95,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         }
         run = withAugmentation(run, sites, images.trainImages());
         notes.accept(DataSettings.describe(run, images));
+        NameCheck.unusedChannels(data.folder(), run.dataset()).forEach(notes);
         if (run.image().body() && !local.withholdsBody()) {
             for (SiteFolder site : data.sites()) {
                 SiteDataset.sampleBodyCoverage(site, run.dataset())

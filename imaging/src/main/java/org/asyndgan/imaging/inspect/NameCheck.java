@@ -57,6 +57,13 @@ public final class NameCheck {
         return check.report();
     }
 
+    /** Warns about the channels that a run on these sites leaves out. */
+    public static List<String> unusedChannels(DatasetFolder folder, DatasetSettings run) {
+        return ofChannels(folder, run).warnings().stream()
+                .map(Warning::toString)
+                .toList();
+    }
+
     /** Compares the channels of a scan with a run's. */
     public static Inspection ofChannels(Scan scan, DatasetSettings run) {
         NameCheck check = new NameCheck();
