@@ -21,8 +21,8 @@ public final class Structures {
 
     private static final String BACKGROUND = "background";
 
-    /** nnU-Net's name for pixels without annotation, which is not among a run's classes. */
-    private static final String IGNORE = "ignore";
+    /** The value of an undeclared structure named ignore. It is fixed, because the site's label mapping refers to it. */
+    private static final int IGNORED = 65_535;
 
     private Structures() {}
 
@@ -92,10 +92,10 @@ public final class Structures {
         Map<String, Integer> classes = run.valuesByName();
         boolean sharesClass = site.description().classes().keySet().stream()
                 .anyMatch(name -> classOf(name, classes).map(classes::get).orElse(0) > 0);
-        if (!sharesClass || !site.labelMapping().rules().isEmpty()) {
+        if (!sharesClass || site.labelMapping().rules().stream().anyMatch(rule -> rule.from() != IGNORED)) {
             return site;
         }
-        return renumbered(site, extended(classes, Set.of(IGNORE)));
+        return renumbered(site, classes);
     }
 
     private static SiteFolder renumbered(SiteFolder site, Map<String, Integer> classes) {
@@ -117,7 +117,7 @@ public final class Structures {
         classes.putIfAbsent(classOf(BACKGROUND, known).orElse(BACKGROUND), 0);
         Comparator<String> lowerCaseFirst = String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.reverseOrder());
         for (String name : names.stream().sorted(lowerCaseFirst).toList()) {
-            if (classOf(name, classes).isEmpty()) {
+            if (classOf(name, classes).isEmpty() && !name.equalsIgnoreCase(LabelMapping.IGNORE)) {
                 classes.put(name, Collections.max(classes.values()) + 1);
             }
         }
@@ -130,6 +130,8 @@ public final class Structures {
         for (String name : names) {
             if (List.of(0).equals(description.labels().get(name))) {
                 labels.put(name, List.of(0));
+            } else if (name.equalsIgnoreCase(LabelMapping.IGNORE)) {
+                labels.put(LabelMapping.IGNORE, List.of(IGNORED));
             } else {
                 classOf(name, classes).ifPresent(found -> labels.put(found, List.of(classes.get(found))));
             }

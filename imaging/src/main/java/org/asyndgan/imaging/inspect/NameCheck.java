@@ -162,8 +162,8 @@ public final class NameCheck {
         }
         // A skipped structure that never occurs beside a class may be that class.
         classes.values()
-                .removeIf(value ->
-                        value == 0 || skippedBeside.values().stream().allMatch(beside -> beside.contains(value)));
+                .removeIf(value -> site.labelMapping().becomes(value) == 0
+                        || skippedBeside.values().stream().allMatch(beside -> beside.contains(value)));
         warnings.add(
                 new Warning(
                         classes.isEmpty() ? WarningCode.UNUSED_STRUCTURE : WarningCode.SYNONYMS,

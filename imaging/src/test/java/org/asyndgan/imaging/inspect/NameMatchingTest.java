@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
@@ -190,6 +192,17 @@ class NameMatchingTest {
         assertThat(rows("b", 0)).containsExactly(1, 2, 0);
         assertThat(site("a").structuresOf(site("a").cases().get(0))).contains(Set.of(2));
         assertThat(report()).doesNotContain("[class-names]");
+    }
+
+    @Test
+    void renumberingDoesNotConfuseAClassWithIgnoredVoxels() throws IOException {
+        structures("a", "p1", "aorta", "ignore", "liver");
+        structures("b", "p1", "aorta", "colon", "liver");
+        structures("c", "p1", "ignore", "liver");
+        ClassTable run = new ClassTable(List.of(0, 1, 5), Map.of(1, "aorta", 5, "liver"));
+
+        assertThat(rows("a", 0)).containsExactly(1, 0, 3);
+        assertThat(site("c").numberedAs(run).classNames()).isEqualTo(Map.of(0, "background", 5, "liver"));
     }
 
     @Test
