@@ -1,9 +1,11 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,12 +35,16 @@ public final class AnnotationSurvey {
     private final SiteFolder site;
     private final Map<CaseFiles, LabelCoverage> cases = new LinkedHashMap<>();
 
+    /** The distinct sets of label values for which cases have a file or a named segment. */
+    private final Set<Set<Integer>> structures = new HashSet<>();
+
     AnnotationSurvey(SiteFolder site) {
         this.site = site;
     }
 
     void add(CaseFiles file, LabelCoverage coverage) {
         cases.put(file, coverage);
+        site.structuresOf(file).ifPresent(structures::add);
     }
 
     /** The number of training cases with classes that are declared as unlabelled. */
@@ -104,6 +110,9 @@ public final class AnnotationSurvey {
     }
 
     private boolean isPatchy(int value) {
+        if (structures.stream().anyMatch(values -> !values.contains(value))) {
+            return true;
+        }
         double[] sizes = cases.values().stream()
                 .filter(one -> one.sizes().containsKey(value))
                 .mapToDouble(one -> one.sizes().get(value))

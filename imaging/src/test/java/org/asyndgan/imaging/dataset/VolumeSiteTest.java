@@ -265,7 +265,18 @@ class VolumeSiteTest {
                 .containsOnly(entry(0, "background"), entry(1, "liver"), entry(2, "spleen"));
         assertThat(suggested()).containsEntry("image.classNames", List.of("background", "liver", "spleen"));
         assertThat(labelValues("p1")).containsOnly(0, 2);
-        assertThat(inspection().seriousWarnings()).isEmpty();
+        assertThat(inspection().seriousWarnings()).extracting(Warning::code).containsExactly(WarningCode.ABSENT_CLASS);
+    }
+
+    @Test
+    void aMissingStructureFileSuggestsPartialLabels() throws IOException {
+        structures(site, "p1", 40, "liver", "spleen");
+        structures(site, "p2", 50, "spleen");
+
+        assertThat(inspection().seriousWarnings())
+                .singleElement()
+                .asString()
+                .contains("liver", "mercy:1=unlabelled", "incomplete-cases");
     }
 
     @Test
