@@ -40,6 +40,7 @@ class OwnCasesTest {
         Slices a = read(out.resolve("imagesTr/a_0000.nii.gz"), out.resolve("imagesTr/a_0001.nii.gz"));
         assertThat(a.channels().get(0)[0]).containsExactly(-1024, 40, 50, 60);
         assertThat(a.channels().get(1)[0]).containsExactly(0.5f, 1, 2, 3);
+        assertThat(a.plane()).as("an axial stack in a coronal run").isEqualTo(Plane.CORONAL);
         assertThat(a.rowSpacing()).isEqualTo(0.5);
         assertThat(read(out.resolve("labelsTr/a.nii.gz")).channels().get(0)[0]).containsExactly(0, 1, 2, 2);
         assertThat(read(out.resolve("imagesTs/b_0000.nii.gz")).channels().get(0)[0])
@@ -62,6 +63,19 @@ class OwnCasesTest {
 
         Files.writeString(json, Files.readString(json).replace("tracer", "PT"));
         assertThat(combine(site)).contains("PT is read as", "1 training and 1 test");
+    }
+
+    @Test
+    void writesAConstantChannelAsMissing() throws IOException {
+        TestSamples.export(root, TestSamples.VOLUMES.with("image.channels", List.of("ct", "PET:0..20")), 3);
+        Path site = volumes();
+        volume(site.resolve("images/a_0000.nii.gz"), 0, 0, 0, 0);
+
+        assertThat(combine(site)).contains("1 cases of mercy lack the channel PET");
+
+        assertThat(read(root.resolve("out/imagesTr/a_0000.nii.gz")).channels().get(0)[0])
+                .containsExactly(-1024, 40, 50, 60);
+        assertThat(root.resolve("out/SYNTHETIC.md")).content().contains("fixed range of 0 to 20");
     }
 
     @Test

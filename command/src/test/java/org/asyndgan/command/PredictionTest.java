@@ -236,13 +236,29 @@ class PredictionTest {
         assertThat(warnings()).isEmpty();
     }
 
-    /** The network leaves out a square's first rows. They are anterior in an axial slice, but not in a sagittal one. */
     @Test
-    void cutsThickSagittalSlicesInThePlaneOfTrainingAndKeepsTheirGrid() throws IOException {
+    void aPictureOfNoiseGetsAnEmptyMask() throws IOException {
+        learn(settings(Modality.GREY, 0, 1).with("image.fit", Fit.CROP), 0);
+        PngFile.write(
+                images.resolve("blank.png"),
+                new SplittableRandom(0).ints(32 * 32, 200, 220).toArray(),
+                1,
+                32,
+                32);
+
+        List<String> warnings = warnings();
+
+        assertThat(picture("blank.png").voxels()).containsOnly(0);
+        assertThat(warnings).anyMatch(warning -> warning.contains("blank.png shows nothing but noise"));
+    }
+
+    /** The network leaves out a square's first rows. They are superior in a sagittal slice, but not in an axial one. */
+    @Test
+    void cutsThickSagittalSlicesAsAcquiredAndKeepsTheirGrid() throws IOException {
         learn(ofVolumes("CT").with("image.symmetry", "NONE"), MARGIN);
-        List<Integer> size = List.of(8, 2 * SIDE, 12);
+        List<Integer> size = List.of(3, 2 * SIDE, 2 * SIDE);
         List<Integer> spacing = List.of(4, 1, 1);
-        TestVolume.of(size, spacing, (x, y, z) -> isInside(4 * x, y) ? BRIGHT_HU : DARK_HU)
+        TestVolume.of(size, spacing, (x, y, z) -> isInside(y, 2 * SIDE - 1 - z) ? BRIGHT_HU : DARK_HU)
                 .write(images.resolve("p.nii"));
 
         assertThat(warnings()).anyMatch(warning -> warning.contains("axial"));
@@ -251,7 +267,7 @@ class PredictionTest {
         assertThat(mask.size()).isEqualTo(size);
         assertThat(mask.spacing()).isEqualTo(spacing);
         // With the first rows, the Dice score would be 0.88 at most.
-        assertThat(mask.dice(TestVolume.of(size, spacing, (x, y, z) -> label(4 * x, y, MARGIN))))
+        assertThat(mask.dice(TestVolume.of(size, spacing, (x, y, z) -> label(y, 2 * SIDE - 1 - z, MARGIN))))
                 .isGreaterThan(0.92);
     }
 

@@ -1,6 +1,7 @@
 package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -109,12 +110,22 @@ class VolumesTest {
     }
 
     @Test
+    void refusesAPlaneAcrossThickSlices() {
+        DatasetFolder found = DatasetFolder.open(data);
+        DatasetSummary summary = DatasetSummary.of(found, Plane.CORONAL);
+        RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.CORONAL);
+
+        assertThatThrownBy(() -> DataSettings.apply(requested, Set.of("image.plane"), found, summary, false))
+                .hasMessageContainingAll("axial", "omit --image-plane");
+    }
+
+    @Test
     void theSpacingIsThatOfTheChosenPlane() throws IOException {
         for (String name : List.of("images/a", "labels/a", "images/b", "labels/b")) {
             TestVolume.of(
-                            List.of(SIDE, SIDE, 16),
-                            List.of(1, 1, 5),
-                            (x, y, z) -> name.startsWith("images") ? x + z : z / 8)
+                            List.of(SIDE, SIDE, 80),
+                            List.of(1, 1, 1),
+                            (x, y, z) -> name.startsWith("images") ? x + z : z / 40)
                     .write(folder.resolve("long/" + name + ".nii"));
         }
         RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.SAGITTAL);
@@ -124,7 +135,7 @@ class VolumesTest {
         RunSettings run = DataSettings.apply(
                 requested, Set.of("image.plane", "image.size"), found.folder(), found.summary(), false);
 
-        // A sagittal slice is 16 x 5 = 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
+        // A sagittal slice is 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
         assertThat(run.image().spacing()).isEqualTo(1.25);
         assertThat(DataSettings.describe(run, found.summary())).contains("1.3 times coarser than the data");
         assertThat(run.image().symmetry()).isEqualTo(Augmentation.NONE);

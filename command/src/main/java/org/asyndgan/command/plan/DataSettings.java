@@ -32,6 +32,7 @@ public final class DataSettings {
      */
     public static RunSettings apply(
             RunSettings run, Set<String> given, DatasetFolder folder, DatasetSummary summary, boolean isPrivate) {
+        requirePlane(run.image().plane(), summary.images().plane());
         boolean scalesToLoadSize = run.image().loadSize() > 0;
         Map<String, Object> settings = summary.settings(
                 folder, scalesToLoadSize ? run.image().loadSize() : run.image().size());
@@ -63,6 +64,14 @@ public final class DataSettings {
         double ratio = Math.pow((double) fitted.patchSize() / fitted.uNetPatchSize(), 2);
         return fitted.with("segmentation.batchSize", (int)
                 Math.max(1, Math.round(run.segmentation().batchSize() * ratio)));
+    }
+
+    /** Refuses a plane that would only mislabel the synthetic volumes. */
+    private static void requirePlane(Plane requested, Plane found) {
+        if (requested != Plane.NONE && found != Plane.NONE && requested != found) {
+            throw new IllegalArgumentException("Most volumes are " + found
+                    + " stacks, which are cut as acquired and not in the " + requested + " plane; omit --image-plane");
+        }
     }
 
     /** The image size that holds whole slices at the run's spacing or, if it has none, at the data's own. */

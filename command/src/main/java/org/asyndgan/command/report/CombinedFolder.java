@@ -132,12 +132,10 @@ public final class CombinedFolder {
             }
         }
         if (run.dataset().hasVolumes()) {
-            Slices grid = scan.volume().orElseThrow();
+            Slices grid = scan.volume().orElseThrow().placedIn(run.image().plane());
             Map<Integer, float[][]> channels = new TreeMap<>();
             for (int c = 0; c < positions.length; c++) {
-                channels.put(
-                        c,
-                        positions[c] < 0 ? background(grid, c) : grid.channels().get(positions[c]));
+                channels.put(c, positions[c] < 0 ? background(grid, c) : scan.voxels(positions[c]));
             }
             writer.volume(name, grid, channels, classes::at);
             return;

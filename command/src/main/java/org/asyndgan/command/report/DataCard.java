@@ -179,12 +179,13 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
             Modality channel = run.image().modalities().get(c);
             String rule =
                     switch (channel.normalization()) {
-                        case HOUNSFIELD ->
-                            "fixed window of " + channel.low() + " to " + channel.high() + " HU, coarser outside it";
+                        case HOUNSFIELD -> "fixed window of " + channel.range(" to ") + " HU, coarser outside it";
+                        case FIXED -> "fixed range of " + channel.range(" to ") + ", coarser above it";
                         case PERCENTILE -> "percentiles of each volume or picture";
                         case NONE -> "range of the bit depth";
                     };
-            String values = !run.dataset().hasVolumes() ? "0 to 255" : channel.isCt() ? "HU" : "0 to 1000, no unit";
+            String unit = channel.isCt() ? "HU" : channel.isFixed() ? "the sites' unit" : "0 to 1000, no unit";
+            String values = run.dataset().hasVolumes() ? unit : "0 to 255";
             table.append("| " + c + " | " + channel.name() + " | " + rule + " | " + values + " |\n");
         }
         return table.toString();
@@ -196,7 +197,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
 
                 Before prediction, a real volume needs one NIfTI file per channel, in the order above, with CT in HU. \
                 nnU-Net resamples and normalises it. Other tools must slice it in this plane, resample it to this \
-                spacing, and standardise each channel other than CT per case, for real and synthetic cases alike."""
+                spacing, and standardise each channel without a unit per case, for real and synthetic cases alike. \
+                An oblique stack must first be placed in this plane, as `asyndgan dataset --own` does."""
                 .formatted(
                         run.image().plane(),
                         run.image().spacing(),

@@ -270,12 +270,16 @@ public record SyntheticFolder(Path path) {
         return (int) Math.max(1, Math.round(run.image().size() * scale));
     }
 
-    /** Writes {@code dataset.json}. nnU-Net treats a channel as Hounsfield units if and only if it is named CT. */
+    /** Writes {@code dataset.json}. nnU-Net normalises a channel alike in all cases if it is named CT. */
     static void describe(Path folder, RunSettings run, int trainingCases, boolean hasIgnored) throws IOException {
         Map<Integer, String> channels = new TreeMap<>();
         for (Modality channel : run.image().modalities()) {
-            String name = channel.name().equalsIgnoreCase("CT") ? "CT_scaled" : channel.name();
-            channels.put(channels.size(), channel.isCt() && run.dataset().hasVolumes() ? "CT" : name);
+            String name = channel.name().equalsIgnoreCase("CT")
+                    ? "CT_scaled"
+                    : channel.name().replaceFirst("(?i)^(noNorm)_\\d$", "$1");
+            boolean isCt =
+                    channel.isCt() || (channel.isFixed() && channel.name().matches("(?i)CT(_\\d)?"));
+            channels.put(channels.size(), isCt && run.dataset().hasVolumes() ? "CT" : name);
         }
         NnUNetLabels labels = NnUNetLabels.of(run);
         Map<String, List<Integer>> values = new LinkedHashMap<>(labels.labels());

@@ -43,6 +43,10 @@ public final class Segmenter {
         int plane = scan.height() * scan.width();
         byte[] stacked = new byte[scan.slices() * plane];
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
+        if (scan.isBlank()) {
+            // Instance normalisation would amplify the noise until the network finds something.
+            return LabelMap.adopt(scan.height(), scan.width(), classes, stacked);
+        }
         for (int z = 0; z < scan.slices(); z++) {
             FloatTensor probabilities = frame.inside(prediction.of(frame.around(images.apply(z))));
             // One class at a time, so that a large picture needs no [K, H, W] array.

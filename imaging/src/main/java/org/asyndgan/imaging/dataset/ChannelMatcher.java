@@ -29,8 +29,8 @@ public final class ChannelMatcher {
     }
 
     /** Matches unnamed channels. None matches if one is beyond the run's, or if a single one could be any of them. */
-    static int[] byNumber(List<Integer> own, int wanted) {
-        if (Collections.max(own) >= wanted || (own.equals(List.of(0)) && wanted > 1)) {
+    static int[] byNumber(List<Integer> own, int constant, int wanted) {
+        if (Collections.max(own) >= wanted || (own.equals(List.of(0)) && constant == 0 && wanted > 1)) {
             return IntStream.range(0, wanted).map(c -> MISSING).toArray();
         }
         return IntStream.range(0, wanted).map(own::indexOf).toArray();

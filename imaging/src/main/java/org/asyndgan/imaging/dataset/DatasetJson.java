@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.volume.Slices;
 
 /**
  * The {@code dataset.json} of an nnU-Net v2 data set or of a Medical Segmentation Decathlon task.
@@ -23,8 +24,13 @@ import org.asyndgan.base.FileErrors;
  * @param channelNames channel names by index, from 0
  * @param labels label values by name; an entry with several values is a region, such as the whole tumour
  * @param isInferred whether the labels are not declared but taken from the {@link Structures}, so that any values will do
+ * @param matchesLabelsByIndex whether the headers of label volumes are ignored
  */
-public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels, boolean isInferred) {
+public record DatasetJson(
+        Map<Integer, String> channelNames,
+        Map<String, List<Integer>> labels,
+        boolean isInferred,
+        boolean matchesLabelsByIndex) {
 
     public static final String FILE_NAME = "dataset.json";
     public static final DatasetJson NONE = new DatasetJson(Map.of(), Map.of());
@@ -38,7 +44,7 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
     }
 
     public DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels) {
-        this(channelNames, labels, false);
+        this(channelNames, labels, false, false);
     }
 
     /**
@@ -50,7 +56,7 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
         Path file = folder.resolve(FILE_NAME);
         try {
             String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-            if (!text.matches("(?s).*\"(file_ending|channel_names|modality|background)\".*")) {
+            if (!text.matches("(?s).*\"(file_ending|channel_names|modality|background|" + Slices.BY_INDEX + ")\".*")) {
                 return NONE;
             }
             JsonNode root = JSON.readTree(text);
@@ -63,7 +69,11 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
                     labels.put(label.getKey(), values(label.getKey(), label.getValue()));
                 }
             }
-            return new DatasetJson(channels(root.path(isDecathlon ? "modality" : "channel_names")), labels);
+            return new DatasetJson(
+                    channels(root.path(isDecathlon ? "modality" : "channel_names")),
+                    labels,
+                    false,
+                    root.path(Slices.BY_INDEX).asBoolean());
         } catch (JsonProcessingException | RuntimeException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
@@ -131,7 +141,7 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
     DatasetJson withClasses(Map<String, Integer> more) {
         Map<String, List<Integer>> all = new LinkedHashMap<>(labels);
         more.forEach((name, value) -> all.putIfAbsent(name, List.of(value)));
-        return new DatasetJson(channelNames, all);
+        return new DatasetJson(channelNames, all, false, matchesLabelsByIndex);
     }
 
     /**
@@ -146,6 +156,9 @@ public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<In
         root.put("labels", labels);
         if (!regionOrder.isEmpty()) {
             root.put("regions_class_order", regionOrder);
+        }
+        if (matchesLabelsByIndex) {
+            root.put(Slices.BY_INDEX, true);
         }
         root.put("numTraining", trainingCases);
         root.put("file_ending", ending);

@@ -46,8 +46,12 @@ public record LoadedCase(
         }
         if (file.scan().isVolume()) {
             Scan scan = Scan.read(file.scan(), plane);
-            RawImage label =
-                    scan.volume().orElseThrow().labels(file.label(), Structures.values(file, site.description()));
+            RawImage label = scan.volume()
+                    .orElseThrow()
+                    .labels(
+                            file.label(),
+                            Structures.values(file, site.description()),
+                            site.description().matchesLabelsByIndex());
             return mapped(site, file, scan, label, false, false);
         }
         requireSameSize(file);

@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,6 +20,7 @@ import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.BinaryImage;
+import org.asyndgan.imaging.image.BlankPicture;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
@@ -40,12 +42,16 @@ public final class Scan {
     /** Every CT has fat or air, below this many HU. MR and z-scored volumes have no such values. */
     private static final int FAT_BELOW = -30;
 
+    /** Without air, a volume whose window ends above this is not in HU, but for example PET in Bq/ml. */
+    private static final int MAX_HOUNSFIELD = 4000;
+
     /** In Hounsfield units, between air and fat. */
     private static final int TISSUE_ABOVE = -500;
 
     private final ScanFiles files;
     private final Optional<Slices> volume;
     private final SortedMap<Integer, Channel> channels = new TreeMap<>();
+    private final List<String> constantChannels = new ArrayList<>();
     private final List<RawImage> pictures = new ArrayList<>();
     private boolean isTurned;
     private boolean isFloat;
@@ -65,6 +71,9 @@ public final class Scan {
         if (!files.isVolume()) {
             Scan scan = new Scan(files, Optional.empty());
             files.files().forEach(scan::addPicture);
+            if (files.files().size() > 1) {
+                scan.dropConstantChannels();
+            }
             return scan;
         }
         Slices slices = Slices.read(
@@ -79,7 +88,19 @@ public final class Scan {
                     numbers.size() > 1 ? numbers.get(i) : numbers.get(0) + i,
                     slices.channels().get(i));
         }
+        scan.dropConstantChannels();
         return scan;
+    }
+
+    /** A missing sequence is often filled with zeros. A scan that is constant as a whole is an empty image instead. */
+    private void dropConstantChannels() {
+        List<Integer> constant = channels.keySet().stream()
+                .filter(number -> channels.get(number).isConstant())
+                .toList();
+        if (constant.size() < channels.size()) {
+            constant.forEach(number -> constantChannels.add(nameOf(number)));
+            constant.forEach(channels::remove);
+        }
     }
 
     private void addPicture(int number, Path file) {
@@ -94,9 +115,19 @@ public final class Scan {
                     "has one file per channel, so all must be grey and of one size, but " + file + " is " + image);
         }
         IntensityWindow window = IntensityWindow.of(image);
+        IntSummaryStatistics range =
+                IntStream.range(0, image.size()).map(image::at).summaryStatistics();
         for (int c = 0; c < image.channels(); c++) {
             int first = c * height() * width();
-            channels.put(number + c, new Channel(z -> p -> image.at(first + p), window, image.ceiling(), 0, false));
+            channels.put(
+                    number + c,
+                    new Channel(
+                            z -> p -> image.at(first + p),
+                            window,
+                            image.ceiling(),
+                            range.getMin(),
+                            range.getMax(),
+                            false));
         }
     }
 
@@ -105,14 +136,16 @@ public final class Scan {
         // The background, if there is one, stays distinct from the darkest tissue.
         float low = Float.isNaN(percentiles.background()) ? percentiles.low() : percentiles.background();
         long air = 0;
+        float highest = percentiles.floor();
         for (float[] slice : slices) {
             for (float value : slice) {
                 air += value < AIR_BELOW ? 1 : 0;
+                highest = Float.isFinite(value) ? Math.max(highest, value) : highest;
             }
         }
         boolean hasAir = air >= MIN_AIR * slices.length * height() * width();
         var window = new IntensityWindow(low, percentiles.high());
-        channels.put(number, new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), hasAir));
+        channels.put(number, new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), highest, hasAir));
     }
 
     public ScanFiles files() {
@@ -156,9 +189,39 @@ public final class Scan {
         List<Modality> suggested = new ArrayList<>();
         for (Channel channel : channels.values()) {
             String name = names.get(suggested.size());
-            suggested.add(Modality.parse(name + ":" + (channel.isCt(name) ? Modality.SOFT_TISSUE : "percentile")));
+            suggested.add(suggested(channel, name));
         }
         return suggested;
+    }
+
+    private Modality suggested(Channel channel, String name) {
+        if (channel.isCt(name)) {
+            return Modality.parse(name + ":" + Modality.SOFT_TISSUE);
+        }
+        // A floating-point picture has lost its scale in decoding.
+        if (Modality.isQuantitative(name) && !isFloat && !channel.isConstant()) {
+            return channel.ceiling() == 255 ? Modality.parse(name + ":none") : channel.fixed(name);
+        }
+        return Modality.parse(name + ":percentile");
+    }
+
+    /** The names of the channels that count as missing because they are constant. No other method reports them. */
+    public List<String> constantChannels() {
+        return List.copyOf(constantChannels);
+    }
+
+    /** Whether this is a picture with nothing but noise. */
+    public boolean isBlank() {
+        return volume.isEmpty() && pictures.stream().allMatch(BlankPicture::isBlank);
+    }
+
+    /** The raw slices of a volume's channel, by its position among {@link #channelNames}. */
+    public float[][] voxels(int position) {
+        int number = channelNumbers().get(position);
+        int index = files.files().size() > 1
+                ? files.files().headMap(number).size()
+                : number - files.files().firstKey();
+        return volume.orElseThrow().channels().get(index);
     }
 
     /** The number of each channel, in the order of {@link #channelNames}. */
@@ -180,7 +243,7 @@ public final class Scan {
     /** Whether the only channel has no name and is therefore called CT if it could be one. */
     private boolean isUnnamedCt() {
         int number = channels.firstKey();
-        return channels.size() == 1
+        return channels.size() + constantChannels.size() == 1
                 && !files.channelNames().containsKey(number)
                 && channels.get(number).isCt("");
     }
@@ -201,8 +264,11 @@ public final class Scan {
         int[] positions;
         if (numbers.size() == 1 && (run.isRgb() || wanted.equals(Modality.GREY))) {
             positions = ChannelMatcher.asPicture(wanted.size());
+        } else if (!constantChannels.isEmpty() && wanted.containsAll(channelNames())) {
+            // A channel that is constant in all cases leaves a gap in the run's numbered names.
+            positions = ChannelMatcher.byName(channelNames(), wanted);
         } else if (files.channelNames().isEmpty() || isSinglePicture()) {
-            positions = ChannelMatcher.byNumber(numbers, wanted.size());
+            positions = ChannelMatcher.byNumber(numbers, constantChannels.size(), wanted.size());
         } else {
             positions = ChannelMatcher.byName(channelNames(), wanted);
         }
@@ -228,6 +294,19 @@ public final class Scan {
             throw mismatch("has neither fat nor air, so it is not in Hounsfield units, as the run's channel " + wanted
                     + " requires. Use CT volumes in HU, or a run with --image-channels " + wanted.name()
                     + ":percentile");
+        }
+        if (wanted.isFixed() && isFloat) {
+            throw mismatch("is a floating-point picture, whose scale is not kept. Save it with 16 bits or as a volume");
+        }
+        if (wanted.isFixed() && !channel.isConstant()) {
+            Modality own = channel.fixed(wanted.name());
+            if (wanted.differsInUnit(own)
+                    || (channel.isCt(wanted.name()) && channel.hasAir() && wanted.low() > AIR_BELOW)) {
+                throw mismatch("has values of about " + own.range(" to ")
+                        + ", which suggests another unit than that of the run's" + " channel " + wanted
+                        + ". Convert all cases to one unit, or use a run with --image-channels " + wanted.name()
+                        + ":percentile");
+            }
         }
         if (isVolumeRun && isUnnamedCt() && !wanted.isCt() && !wanted.name().equalsIgnoreCase("CT")) {
             throw mismatch("looks like CT, but the run's channel is " + wanted
@@ -338,7 +417,7 @@ public final class Scan {
     /** An image for statistics: the first picture, or the first channel of a volume with its slices stacked. */
     public RawImage preview() {
         if (volume.isEmpty()) {
-            return pictures.get(0);
+            return pictures.get(files.files().headMap(channels.firstKey()).size());
         }
         Channel first = channels.get(channels.firstKey());
         int area = height() * width();
@@ -366,27 +445,40 @@ public final class Scan {
      *
      * @param slices the raw values by slice and row-major position
      * @param ceiling the maximum of a picture's bit depth
-     * @param lowest the minimum of a volume
+     * @param lowest the minimum; NaN if there is no finite value
      */
     private record Channel(
             IntFunction<IntToDoubleFunction> slices,
             IntensityWindow window,
             int ceiling,
             float lowest,
+            float highest,
             boolean hasAir) {
 
         /** Whether the values are Hounsfield units: fat confirms the name CT, and a name that leaves it open needs air. */
         boolean isCt(String name) {
             return lowest < FAT_BELOW
+                    && (hasAir || window.high() < MAX_HOUNSFIELD)
                     && (name.matches("(?i)CT(_\\d)?") || (hasAir && name.matches("(?i).*ct.*|channel\\d|")));
+        }
+
+        boolean isConstant() {
+            return Float.isNaN(lowest) || lowest == highest;
+        }
+
+        /** The fixed range that suits this case alone. A sparse channel has an empty window. */
+        Modality fixed(String name) {
+            return window.high() > window.low()
+                    ? Modality.fixed(name, window.low(), window.high())
+                    : Modality.fixed(name, lowest, highest);
         }
 
         IntToDoubleFunction normalized(int z, Modality modality) {
             IntToDoubleFunction raw = slices.apply(z);
             IntensityWindow linear =
                     modality.normalization() == Modality.Normalization.NONE ? new IntensityWindow(0, ceiling) : window;
-            return modality.isCt()
-                    ? p -> modality.fromHounsfield(raw.applyAsDouble(p))
+            return modality.hasUnit()
+                    ? p -> modality.fromUnits(raw.applyAsDouble(p))
                     : p -> linear.of(raw.applyAsDouble(p));
         }
     }

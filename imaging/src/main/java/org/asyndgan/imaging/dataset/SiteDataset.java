@@ -102,7 +102,8 @@ public final class SiteDataset {
         if (missing.size() > 1) {
             throw new DatasetException(
                     ErrorCode.CHANNEL_MISMATCH,
-                    "The cases of " + missing.values() + " have different channels. A site may lack a channel, but"
+                    "The cases of " + missing.values() + " have different channels; a constant one counts as missing."
+                            + " A site may lack a channel, but"
                             + " then in all its training cases: add the missing files, or make these cases two sites.");
         }
         return new SiteDataset(

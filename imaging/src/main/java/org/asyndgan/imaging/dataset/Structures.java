@@ -136,6 +136,6 @@ public final class Structures {
                 classOf(name, classes).ifPresent(found -> labels.put(found, List.of(classes.get(found))));
             }
         }
-        return new DatasetJson(description.channelNames(), labels, true);
+        return new DatasetJson(description.channelNames(), labels, true, description.matchesLabelsByIndex());
     }
 }

@@ -29,6 +29,7 @@ public enum WarningCode {
     MIXED_SIZES(Severity.MINOR),
     CONSTANT_SITE(Severity.SERIOUS),
     CONSTANT_IMAGES(Severity.MINOR),
+    CONSTANT_CHANNEL(Severity.MINOR),
 
     UNNAMED_CHANNELS(Severity.MINOR),
     GREY_AS_RGB(Severity.MINOR),

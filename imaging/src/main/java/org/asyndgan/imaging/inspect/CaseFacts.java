@@ -26,7 +26,8 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
         Plane plane = scan.volume().map(Slices::plane).orElse(Plane.NONE);
         return new CaseFacts(
                 new Grid(plane, scan.slices(), scan.height(), scan.width(), spacing[0], spacing[1], spacing[2]),
-                new Channels(scan.channelNumbers(), scan.channelNames(), scan.suggestedChannels()),
+                new Channels(
+                        scan.channelNumbers(), scan.channelNames(), scan.suggestedChannels(), scan.constantChannels()),
                 Pixels.of(loaded),
                 Labels.of(loaded),
                 scan.volume().map(Slices::remarks).orElse(List.of()));
@@ -55,7 +56,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
         }
     }
 
-    record Channels(List<Integer> numbers, List<String> names, List<Modality> suggested) {}
+    record Channels(List<Integer> numbers, List<String> names, List<Modality> suggested, List<String> constant) {}
 
     /** Describes the {@link Scan#preview}. A volume has an empty thumbnail. */
     record Pixels(

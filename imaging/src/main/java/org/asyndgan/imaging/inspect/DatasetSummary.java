@@ -54,7 +54,7 @@ public record DatasetSummary(
         return of(folder, Plane.NONE);
     }
 
-    /** Like {@link #of(DatasetFolder)}, with volumes sliced in this plane; {@link Plane#NONE} is their own. */
+    /** Like {@link #of(DatasetFolder)}, with volumes sliced in this plane; {@link Plane#NONE} is the most common one. */
     public static DatasetSummary of(DatasetFolder folder, Plane plane) {
         List<Site> sites = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
@@ -67,6 +67,10 @@ public record DatasetSummary(
             images.addAll(site.name(), found.images());
             values.addAll(found.labelValues());
             warnings.addAll(found.warnings());
+        }
+        if (plane != images.plane() && plane == Plane.NONE && images.hasSeveralPlanes()) {
+            // Slices and their orientation depend on the run's plane, which is known only now.
+            return of(folder, images.plane());
         }
         if (values.stream().noneMatch(value -> value > 0)) {
             throw new DatasetException(

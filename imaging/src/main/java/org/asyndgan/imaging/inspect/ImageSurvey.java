@@ -80,10 +80,11 @@ public final class ImageSurvey {
             return Modality.RGB.stream().map(Modality::parse).toList();
         }
         if (plane() == Plane.NONE && channelLists.stream().allMatch(list -> list.size() == 1)) {
-            return Modality.GREY.stream().map(Modality::parse).toList();
+            return List.of(Modality.grey(channelLists.stream().flatMap(List::stream)));
         }
         Map<String, Modality> byName = new LinkedHashMap<>();
-        channelLists.forEach(list -> list.forEach(channel -> byName.putIfAbsent(key(channel.name()), channel)));
+        channelLists.forEach(
+                list -> list.forEach(channel -> byName.merge(key(channel.name()), channel, Modality::merged)));
         List<Modality> all = byName.values().stream()
                 .sorted(Comparator.comparing(channel -> numbers.get(key(channel.name()))))
                 .toList();
@@ -118,6 +119,10 @@ public final class ImageSurvey {
                 ? Plane.NONE
                 : Collections.max(
                         EnumSet.copyOf(planes), Comparator.comparing(plane -> Collections.frequency(planes, plane)));
+    }
+
+    boolean hasSeveralPlanes() {
+        return extents.stream().map(Extent::plane).distinct().count() > 1;
     }
 
     /** The strongest augmentation that keeps each class on its side. */
@@ -174,8 +179,8 @@ public final class ImageSurvey {
                     WarningCode.MIXED_PLANES,
                     plane == Plane.NONE
                             ? others + " cases are volumes and the others pictures, so pixel spacing is ignored."
-                            : others + " volumes were not acquired in the " + plane + " plane, but are sliced in it;"
-                                    + " thick slices give blurred images. --image-plane chooses another plane."));
+                            : others + " volumes are not " + plane + ". Thick or oblique stacks are cut as acquired,"
+                                    + " so the synthetic images mix planes. Use one run per plane to avoid that."));
         }
         List<String> names = Modality.names(channels());
         if (names.size() > 1 && numbers.containsKey("channel0") && !names.contains("channel0")) {

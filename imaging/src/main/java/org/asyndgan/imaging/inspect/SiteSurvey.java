@@ -40,6 +40,7 @@ final class SiteSurvey {
     private final DuplicateImages duplicates;
     private final Set<String> remarks = new LinkedHashSet<>();
     private final AnnotationSurvey annotation;
+    private final Map<String, List<CaseFiles>> constantChannels = new TreeMap<>();
     private int trainImages;
     private int bits = 8;
     private int darkest = Integer.MAX_VALUE;
@@ -87,6 +88,11 @@ final class SiteSurvey {
         images.add(file, facts);
         contentHash = 31 * contentHash + duplicates.add(folder.name(), file, image, label);
         remarks.addAll(facts.remarks());
+        for (String channel : facts.channels().constant()) {
+            constantChannels
+                    .computeIfAbsent(channel, first -> new ArrayList<>())
+                    .add(file);
+        }
     }
 
     private void requireFewValues(CaseFiles file) {
@@ -133,6 +139,9 @@ final class SiteSurvey {
         if (!folder.labelMapping().equals(LabelMapping.NONE)) {
             notes.add("label values mapped by " + folder.labelMapping());
         }
+        if (folder.description().matchesLabelsByIndex()) {
+            notes.add("labels are matched to their volumes by voxel index");
+        }
         if (whiteZero > 0) {
             notes.add(whiteZero + " labels are WhiteIsZero TIFFs and are read without inversion");
         }
@@ -149,6 +158,21 @@ final class SiteSurvey {
         return notes;
     }
 
+    private Warning constantChannel(String channel, List<CaseFiles> files) {
+        long trained =
+                files.stream().filter(file -> file.split() == Split.TRAIN).count();
+        boolean isMixed = trained > 0 && trained < folder.cases(Split.TRAIN).size();
+        return new Warning(
+                WarningCode.CONSTANT_CHANNEL,
+                "Site " + folder.name() + ": channel " + channel + " is constant in " + files.size() + " of " + cases
+                        + " cases and counts as missing"
+                        + (isMixed
+                                ? ". A site's training cases need the same channels, so remove these or move them to a site of their own: "
+                                        + files.stream().map(CaseFiles::name).collect(Collectors.joining(", "))
+                                : "")
+                        + ".");
+    }
+
     private List<Warning> warnings() {
         String site = "Site " + folder.name();
         List<Warning> warnings = new ArrayList<>(folder.skipped().warnings(folder.name()));
@@ -161,6 +185,7 @@ final class SiteSurvey {
                     WarningCode.VOLUME_FILES,
                     site + " has " + (remarks.size() - MAX_REMARKS) + " more warnings about volumes."));
         }
+        constantChannels.forEach((channel, files) -> warnings.add(constantChannel(channel, files)));
         if (uniform == cases) {
             warnings.add(new Warning(
                     WarningCode.CONSTANT_SITE, site + ": every image is constant. Export the images again."));

@@ -93,6 +93,9 @@ public record ReferenceScan(Path file, String voxelHash, List<Long> spacing, Lis
     private static ReferenceScan of(Scan scan, DatasetSettings run, Modality channel) {
         Path file = scan.files().first();
         requireOneImage(scan);
+        if (scan.volume().orElseThrow().plane() != run.plane()) {
+            throw invalid(file, "is a stack in another plane than the run's, " + run.plane() + ". Remove it");
+        }
         if (scan.suggestedChannels().get(0).isCt() != channel.isCt()) {
             throw new CodedException(
                     ErrorCode.REFERENCE_MISFIT,

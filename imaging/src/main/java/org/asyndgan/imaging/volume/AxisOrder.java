@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.volume;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A permutation of three axes with optional flips: source axis n maps to target {@link #axis}(n).
@@ -74,6 +75,10 @@ final class AxisOrder {
             turned[axes[n]] = isReversed[n];
         }
         return new AxisOrder(back, turned);
+    }
+
+    boolean isIdentity() {
+        return IntStream.range(0, axes.length).allMatch(n -> axes[n] == n && !isReversed[n]);
     }
 
     int axis(int n) {

@@ -22,6 +22,15 @@ final class Geometry {
     /** Relative tolerance for equal spacings. */
     private static final double SAME_SPACING = 0.01;
 
+    /** Slices are thick if their distance exceeds the pixel size by this factor. 3-D MR often has 1.2. */
+    private static final double THICK = 1.25;
+
+    /** Slices are oblique if they are tilted by more than this against every anatomical plane. */
+    private static final double OBLIQUE = Math.toRadians(25);
+
+    /** Oblique slices count as the run's plane up to this angle. Nearer to 90°, their front and back are ambiguous. */
+    private static final double MAX_TILT = Math.toRadians(80);
+
     private final int[] size;
     private final double[][] axes;
     private final double[][] corners;
@@ -37,6 +46,13 @@ final class Geometry {
         double[][] corners = new double[size[2]][];
         Arrays.setAll(corners, k -> Vector.plus(origin, k, axes[2]));
         return new Geometry(size.clone(), axes, corners);
+    }
+
+    /** Creates a geometry whose axes are the columns, rows and slices of a plane. */
+    static Geometry ofPlane(Plane plane, int[] size, double... spacing) {
+        double[][] axes = new double[3][];
+        Arrays.setAll(axes, n -> Vector.plus(new double[3], spacing[n], plane.direction(n)));
+        return ofAxes(size, axes, new double[3]);
     }
 
     /** Returns the rows of the affine to RAS, [3 · 4]. Unevenly spaced slices get their mean spacing. */
@@ -77,7 +93,7 @@ final class Geometry {
         return Double.isFinite(volume) && volume != 0 && Double.isFinite(Vector.length(corners[0]));
     }
 
-    private double[] at(int[] voxel) {
+    double[] at(int[] voxel) {
         return Vector.plus(Vector.plus(corners[voxel[2]], voxel[0], axes[0]), voxel[1], axes[1]);
     }
 
@@ -124,7 +140,7 @@ final class Geometry {
         if (!hasSizeOf(box, along)) {
             double[] offset = Vector.minus(box.at(new int[3], along), corners[0]);
             for (int axis = 0; axis < 3; axis++) {
-                double[] normal = Vector.normal(axes[(axis + 1) % 3], axes[(axis + 2) % 3]);
+                double[] normal = normal(axis);
                 start[axis] = (int) Math.rint(Vector.dot(normal, offset) / Vector.dot(normal, axes[axis]));
             }
         }
@@ -190,7 +206,8 @@ final class Geometry {
      * Infers the acquisition's slice axis.
      *
      * <p>An axis of length 1 is the slice axis. Otherwise, if two spacings are equal, it is the third axis; if all
-     * differ, it is the axis with the largest spacing. Isotropic volumes are sliced axially.
+     * differ, it is the axis with the largest spacing. Isotropic volumes are sliced axially, unless their
+     * stored slices are a {@linkplain #isStack stack}.
      */
     int sliceAxis() {
         for (int axis = 2; axis >= 0; axis--) {
@@ -211,7 +228,7 @@ final class Geometry {
         return switch (equal) {
             case 0 -> largest;
             case 1 -> odd;
-            default -> sliceAxis(Plane.AXIAL);
+            default -> isStack(2) ? 2 : sliceAxis(Plane.AXIAL);
         };
     }
 
@@ -220,14 +237,69 @@ final class Geometry {
         return body().inverse().axis(plane.body().axis(2));
     }
 
+    /** Whether the slices along an axis must not be cut across: they are thick, oblique, or form a thin slab. */
+    boolean isStack(int axis) {
+        int one = (axis + 1) % 3;
+        int other = (axis + 2) % 3;
+        return spacing(axis) > THICK * Math.max(spacing(one), spacing(other))
+                || isOblique(axis)
+                || 2 * extent(axis) < Math.min(extent(one), extent(other));
+    }
+
+    private boolean isOblique(int sliceAxis) {
+        return tilt(sliceAxis, plane(sliceAxis)) > OBLIQUE;
+    }
+
+    private double extent(int axis) {
+        return size[axis] * spacing(axis);
+    }
+
     /** The anatomical plane of slices along a voxel axis. */
     Plane plane(int sliceAxis) {
         return Plane.across(body().axis(sliceAxis));
     }
 
-    /** Maps display columns, rows and slices to voxel axes. */
-    AxisOrder pictures(int sliceAxis) {
-        return plane(sliceAxis).body().then(body().inverse());
+    /** Prefers the run's plane, so that oblique stacks on either side of 45° are oriented alike. */
+    Plane plane(int sliceAxis, Plane run) {
+        return isOblique(sliceAxis) && tilt(sliceAxis, run) < MAX_TILT ? run : plane(sliceAxis);
+    }
+
+    private double tilt(int sliceAxis, Plane plane) {
+        return angle(normal(sliceAxis), plane.direction(2));
+    }
+
+    private double[] normal(int sliceAxis) {
+        return Vector.normal(axes[(sliceAxis + 1) % 3], axes[(sliceAxis + 2) % 3]);
+    }
+
+    /**
+     * Maps display columns, rows and slices to voxel axes.
+     *
+     * <p>Slices are seen from the same side as their plane, in the quarter turn that is nearest to it. Their order
+     * gives the volume the handedness of the run's plane, so that no patient is the mirror image of another.
+     */
+    AxisOrder pictures(int sliceAxis, Plane run) {
+        Plane plane = plane(sliceAxis, run);
+        boolean isSeenAlongNormal = Vector.dot(normal(sliceAxis), plane.view()) > 0;
+        int columns = (sliceAxis + (isSeenAlongNormal ? 1 : 2)) % 3;
+        int rows = 3 - sliceAxis - columns;
+        boolean recedes = Vector.dot(Vector.normal(axes[columns], axes[rows]), axes[sliceAxis]) > 0;
+        boolean isReversed = recedes != (Vector.dot(run.view(), run.direction(2)) > 0);
+
+        double[] right = plane.direction(0);
+        double[] down = plane.direction(1);
+        double upright = Vector.cosine(axes[columns], right) + Vector.cosine(axes[rows], down);
+        double turned = Vector.cosine(axes[rows], right) - Vector.cosine(axes[columns], down);
+        if (Math.abs(upright) >= Math.abs(turned)) {
+            return new AxisOrder(
+                    new int[] {columns, rows, sliceAxis}, new boolean[] {upright < 0, upright < 0, isReversed});
+        }
+        return new AxisOrder(new int[] {rows, columns, sliceAxis}, new boolean[] {turned < 0, turned > 0, isReversed});
+    }
+
+    /** Whether moving each voxel axis to its nearest anatomical axis gives this order for the plane. */
+    boolean reorientsTo(AxisOrder order, Plane plane) {
+        return order.then(body()).then(plane.body().inverse()).isIdentity();
     }
 
     private AxisOrder body() {

@@ -27,6 +27,18 @@ public enum Plane {
         };
     }
 
+    /** The LPS unit vector along which columns (0), rows (1) or slices (2) are counted. */
+    double[] direction(int n) {
+        double[] direction = new double[3];
+        direction[body().axis(n)] = body().isReversed(n) ? -1 : 1;
+        return direction;
+    }
+
+    /** The LPS direction in which the viewer looks. */
+    double[] view() {
+        return Vector.normal(direction(0), direction(1));
+    }
+
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

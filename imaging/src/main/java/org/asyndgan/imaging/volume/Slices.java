@@ -30,13 +30,17 @@ import org.asyndgan.imaging.volume.VolumeFormat.Use;
  */
 public final class Slices {
 
+    /** The key in {@code dataset.json} that declares the headers of labels unreliable. */
+    public static final String BY_INDEX = "match_labels_by_index";
+
     private static final int MAX_CHANNELS = 8;
 
     private final Path first;
     private final Geometry grid;
     private final boolean isPlaced;
+    private final boolean keepsHeader;
     private final int acquisitionAxis;
-    private final int sliceAxis;
+    private final Plane plane;
 
     /** Maps columns, rows and slices to the voxel axes of the first file. */
     private final AxisOrder order;
@@ -45,22 +49,42 @@ public final class Slices {
     private final Set<String> remarks = new LinkedHashSet<>();
     private final Set<String> hiddenSegments = new TreeSet<>();
 
-    private Slices(Path first, Optional<Plane> plane) {
+    private Slices(Path first, Optional<Plane> wanted) {
         List<Volume> volumes = VolumeFiles.read(first, Use.IMAGE);
         this.first = first;
         this.grid = volumes.get(0).geometry();
         this.isPlaced = volumes.get(0).isPlaced();
         this.acquisitionAxis = volumes.get(0).sliceAxis();
-        this.sliceAxis = isPlaced && plane.isPresent() ? grid.sliceAxis(plane.get()) : acquisitionAxis;
-        this.order = grid.pictures(sliceAxis);
+        this.keepsHeader = new NiftiFile().baseName(first).isPresent();
+        Plane run = isPlaced && wanted.isPresent() ? wanted.get() : grid.plane(acquisitionAxis);
+        int sliceAxis = grid.isStack(acquisitionAxis) ? acquisitionAxis : grid.sliceAxis(run);
+        this.plane = isPlaced ? grid.plane(sliceAxis, run) : wanted.orElse(Plane.AXIAL);
+        this.order = grid.pictures(sliceAxis, run);
         add(first, volumes, AxisOrder.IDENTITY);
+    }
+
+    private Slices(Slices source, Plane plane) {
+        this.first = source.first;
+        this.grid = Geometry.ofPlane(
+                plane,
+                new int[] {source.width(), source.height(), source.count()},
+                source.columnSpacing(),
+                source.rowSpacing(),
+                source.sliceSpacing());
+        this.isPlaced = true;
+        this.keepsHeader = false;
+        this.acquisitionAxis = 2;
+        this.plane = plane;
+        this.order = AxisOrder.IDENTITY;
+        channels.addAll(source.channels);
     }
 
     /**
      * Reads the image files of one case. CT padding becomes NaN, and MONOCHROME1 values are negated.
      *
      * @param files at least one; a 4-D file gives up to 8 channels
-     * @param plane empty for the acquisition plane; a volume without a position is always cut as stored
+     * @param plane empty for the acquisition plane; thick or oblique stacks, thin slabs and volumes without a
+     *     position are always cut as acquired
      * @throws CodedException ADG-630 or ADG-635 if a file is unsupported or damaged, ADG-631 if the files are not on
      *     one grid, ADG-636 if memory runs out
      */
@@ -101,9 +125,13 @@ public final class Slices {
     private AxisOrder align(Path file, Volume volume, Use use) {
         String both = "Volume " + first + " and its " + (use == Use.LABEL ? "labels " : "channel ") + file;
         Geometry other = volume.geometry();
+        String remedy = use == Use.LABEL && grid.hasSizeOf(other, AxisOrder.IDENTITY)
+                ? "Their sizes match: if only the labels' header is wrong, add \"" + BY_INDEX + "\": true to the"
+                        + " site's dataset.json, and check the contact sheet of `asyndgan inspect`. Otherwise: "
+                : "";
         if (isPlaced != volume.isPlaced()) {
-            throw mismatch(both + " cannot be aligned: only " + (isPlaced ? first : file)
-                    + " has a position. Save both with orientation and position");
+            throw mismatch(both + " cannot be aligned: only " + (isPlaced ? first : file) + " has a position. " + remedy
+                    + "Save both with orientation and position");
         }
         AxisOrder along = isPlaced ? grid.along(other) : AxisOrder.IDENTITY;
         if (!isPlaced && grid.hasSizeOf(other, along)) {
@@ -115,7 +143,7 @@ public final class Slices {
                 : grid.differenceTo(other, along);
         if (difference.isPresent()) {
             throw mismatch(both + " are not on the same voxel grid: they differ in " + difference.get()
-                    + ". Resample the "
+                    + ". " + remedy + "Resample the "
                     + (use == Use.LABEL ? "labels to the image, by nearest neighbour" : "channel to the first one")
                     + ", or export both again");
         }
@@ -142,9 +170,9 @@ public final class Slices {
         return grid.size(order.axis(0));
     }
 
-    /** Returns the plane of the slices; axial if the volume has no position. */
+    /** Returns the plane of the slices; without a position, the requested one or else axial. */
     public Plane plane() {
-        return isPlaced ? grid.plane(sliceAxis) : Plane.AXIAL;
+        return plane;
     }
 
     /** Returns the axis along which the scanner stacked its images: 0 for columns, 1 for rows and 2 for slices. */
@@ -188,9 +216,16 @@ public final class Slices {
      *     without a value; otherwise as {@link #read}
      */
     public RawImage labels(Path label, Map<String, Integer> segmentValues) {
+        return labels(label, segmentValues, /* byIndex= */ false);
+    }
+
+    /** With {@code byIndex}, labels of the first file's size are matched to it as stored, whatever their header says. */
+    public RawImage labels(Path label, Map<String, Integer> segmentValues, boolean byIndex) {
         try {
             List<Segment> segments = VolumeFiles.segments(label);
-            char[] values = segments.isEmpty() ? layers(label, false).get(0) : merge(label, segments, segmentValues);
+            char[] values = segments.isEmpty()
+                    ? layers(label, false, byIndex).get(0)
+                    : merge(label, segments, segmentValues, byIndex);
             boolean isWide = IntStream.range(0, values.length).anyMatch(p -> values[p] > 255);
             return RawImage.grey(count() * height(), width(), isWide ? 16 : 8, p -> values[p]);
         } catch (OutOfMemoryError e) {
@@ -199,11 +234,22 @@ public final class Slices {
     }
 
     /** Reads each layer of a label file in tall order. */
-    private List<char[]> layers(Path file, boolean isLayered) {
+    private List<char[]> layers(Path file, boolean isLayered, boolean byIndex) {
         List<Volume> layers = VolumeFiles.read(file, Use.LABEL);
         if (layers.size() > 1 && !isLayered) {
             throw mismatch("The labels in " + file + " are " + layers.size()
                     + " volumes without segment names. Merge them into one volume with a value per class");
+        }
+        Geometry header = layers.get(0).geometry();
+        if (byIndex && grid.hasSizeOf(header, AxisOrder.IDENTITY)) {
+            if (!grid.along(header).isIdentity()
+                    && grid.differenceTo(header, grid.along(header)).isEmpty()) {
+                remarks.add("The labels " + file
+                        + " are matched by index, but their header fits the image with flipped or swapped axes");
+            }
+            return layers.stream()
+                    .map(layer -> pad(file, layer, AxisOrder.IDENTITY))
+                    .toList();
         }
         AxisOrder along = align(file, layers.get(0), Use.LABEL);
         remarks.addAll(layers.get(0).remarks());
@@ -242,10 +288,10 @@ public final class Slices {
         return values;
     }
 
-    private char[] merge(Path label, List<Segment> segments, Map<String, Integer> segmentValues) {
+    private char[] merge(Path label, List<Segment> segments, Map<String, Integer> segmentValues, boolean byIndex) {
         char[] merged = new char[count() * height() * width()];
         int[] ownerSize = new int[merged.length];
-        List<char[]> shared = Files.isDirectory(label) ? List.of() : layers(label, true);
+        List<char[]> shared = Files.isDirectory(label) ? List.of() : layers(label, true, byIndex);
         Map<String, Integer> marked = new TreeMap<>();
         for (Segment segment : segments) {
             Integer value = segmentValues.get(segment.name());
@@ -257,7 +303,7 @@ public final class Slices {
             if (value == 0) {
                 continue;
             }
-            int[] voxels = voxels(segment, shared.isEmpty() ? layers(segment.file(), false) : shared);
+            int[] voxels = voxels(segment, shared.isEmpty() ? layers(segment.file(), false, byIndex) : shared);
             if (voxels.length > 0) {
                 marked.put(segment.name(), value);
             }
@@ -300,6 +346,11 @@ public final class Slices {
         return voxels;
     }
 
+    /** Returns the slices for export: moved into the plane if nnU-Net, which reorients volumes, would cut them differently. */
+    public Slices placedIn(Plane run) {
+        return grid.reorientsTo(order, run) ? this : new Slices(this, run);
+    }
+
     /**
      * Writes labels as .nii.gz on the first file's voxel grid, as uint8 or uint16. Creates parent folders.
      *
@@ -327,9 +378,7 @@ public final class Slices {
     }
 
     private ByteBuffer header() throws IOException {
-        return new NiftiFile().baseName(first).isPresent()
-                ? NiftiOutput.headerOf(first)
-                : NiftiOutput.header(grid, isPlaced, acquisitionAxis);
+        return keepsHeader ? NiftiOutput.headerOf(first) : NiftiOutput.header(grid, isPlaced, acquisitionAxis);
     }
 
     /** Rearranges values from tall order to the first file's voxel order. */
@@ -354,13 +403,9 @@ public final class Slices {
     public static void write(
             Path to, Plane plane, double pixelSpacing, double sliceSpacing, int height, int width, float[] values)
             throws IOException {
-        AxisOrder body = plane.body();
-        double[][] axes = new double[3][3];
-        for (int n = 0; n < 3; n++) {
-            axes[n][body.axis(n)] = (body.isReversed(n) ? -1 : 1) * (n < 2 ? pixelSpacing : sliceSpacing);
-        }
         int[] size = {width, height, values.length / (height * width)};
-        ByteBuffer header = NiftiOutput.header(Geometry.ofAxes(size, axes, new double[3]), true, 2);
+        ByteBuffer header =
+                NiftiOutput.header(Geometry.ofPlane(plane, size, pixelSpacing, pixelSpacing, sliceSpacing), true, 2);
         NiftiOutput.write(to, header, false, values, VoxelType.UINT8, VoxelType.INT16);
     }
 

@@ -15,6 +15,7 @@ import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,9 +80,7 @@ class BurnedInTextTest {
         "320, 0.5, CT,            AXIAL",
         "160, 1,   CT:-1000..-990, AXIAL",
         "160, 1,   CT:1000..1100, AXIAL",
-        "160, 1,   CT:percentile, AXIAL",
-        "80,  2,   CT,            CORONAL",
-        "80,  2,   CT,            SAGITTAL"
+        "160, 1,   CT:percentile, AXIAL"
     })
     void noRunSettingRevealsTheText(int size, double spacing, String channel, Plane plane) throws IOException {
         Voxels clean = tissue(HEAD);
@@ -93,6 +92,13 @@ class BurnedInTextTest {
         assertThat(expected).anyMatch(mask -> mask.histogram()[1] > 0);
         assertThat(volumeMasks(everySlice, size, spacing, channel, plane)).isEqualTo(expected);
         assertThat(volumeMasks(oneSlice, size, spacing, channel, plane)).isEqualTo(expected);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource(names = {"CORONAL", "SAGITTAL"})
+    void noPlaneRevealsTheText(Plane plane) throws IOException {
+        noRunSettingRevealsTheText(80, 2, "CT", plane);
     }
 
     @Test
@@ -157,12 +163,14 @@ class BurnedInTextTest {
     private List<LabelMap> volumeMasks(Voxels voxels, int size, double spacing, String channel, Plane plane)
             throws IOException {
         Path site = newSite();
-        float[] values = new float[SLICES * SIDE * SIDE];
-        Slices.write(site.resolve("labels/case.nii.gz"), Plane.AXIAL, 1, 10, SIDE, SIDE, values);
+        // Only a deep volume of thin slices is cut in another plane.
+        int slices = plane == Plane.AXIAL ? SLICES : 64;
+        float[] values = new float[slices * SIDE * SIDE];
+        Slices.write(site.resolve("labels/case.nii.gz"), Plane.AXIAL, 1, 1.25, SIDE, SIDE, values);
         for (int p = 0; p < values.length; p++) {
-            values[p] = 10 * voxels.at(p % SIDE, p / SIDE % SIDE, p / (SIDE * SIDE)) - 1000;
+            values[p] = 10 * voxels.at(p % SIDE, p / SIDE % SIDE, p / (SIDE * SIDE) % SLICES) - 1000;
         }
-        Slices.write(site.resolve("images/case.nii.gz"), Plane.AXIAL, 1, 10, SIDE, SIDE, values);
+        Slices.write(site.resolve("images/case.nii.gz"), Plane.AXIAL, 1, 1.25, SIDE, SIDE, values);
         return masks(site, size, spacing, channel, plane);
     }
 

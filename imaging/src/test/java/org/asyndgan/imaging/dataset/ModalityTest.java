@@ -20,6 +20,8 @@ class ModalityTest {
         "ct, ct:-160..240",
         "CT:percentile, CT:percentile",
         "lung:-1350..150, lung:-1350..150",
+        "PET:0..15, PET:fixed:0..15",
+        "CT:fixed:-0.50..0.003, CT:fixed:-0.5..0.003",
         "T2*, T2*:percentile"
     })
     void parsesANameWithAnOptionalRule(String text, String full) {
@@ -47,7 +49,7 @@ class ModalityTest {
         "NaN, -1"
     })
     void mapsTheWindowLinearlyAndCompressesTheRest(double units, float expected) {
-        assertThat(Modality.parse("CT").fromHounsfield(units)).isCloseTo(expected, within(1e-6f));
+        assertThat(Modality.parse("CT").fromUnits(units)).isCloseTo(expected, within(1e-6f));
     }
 
     @ParameterizedTest
@@ -55,14 +57,37 @@ class ModalityTest {
     void exportsTheHounsfieldUnitsThatItRead(String text) {
         Modality ct = Modality.parse(text);
         for (int units = -1000; units <= 3000; units++) {
-            assertThat(ct.exported(ct.fromHounsfield(units))).isEqualTo(units);
+            assertThat(ct.exported(ct.fromUnits(units))).isEqualTo((float) units);
         }
+    }
+
+    @Test
+    void mergesSuggestionsInAnyOrder() {
+        Modality cold = Modality.fixed("CT", -0.01, 2.1);
+        Modality hot = Modality.fixed("CT", 0.1, 15.6);
+        Modality ct = Modality.parse("CT");
+
+        assertThat(cold.merged(hot)).isEqualTo(hot.merged(cold)).hasToString("CT:fixed:0..20");
+        assertThat(hot.merged(ct)).isEqualTo(ct.merged(hot)).isEqualTo(ct);
+    }
+
+    @Test
+    void keepsALesionAboveAFixedRange() {
+        Modality pet = Modality.parse("PET:0..10");
+
+        assertThat(pet.exported(pet.fromUnits(42.5))).isCloseTo(42.5f, within(1e-3f));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"T1", "T2*", "FLAIR", "fat", "T1_FA15", "low_dose", "optical", "zscore", "channel0"})
+    void otherNamesImplyNoUnit(String name) {
+        assertThat(Modality.isQuantitative(name)).isFalse();
     }
 
     @Test
     void exportsOtherChannelsFrom0To1000() {
         Modality t1 = Modality.parse("T1");
 
-        assertThat(List.of(t1.exported(-1), t1.exported(0), t1.exported(1))).containsExactly(0, 500, 1000);
+        assertThat(List.of(t1.exported(-1), t1.exported(0), t1.exported(1))).containsExactly(0f, 500f, 1000f);
     }
 }

@@ -14,6 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -22,6 +24,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.volume.NiftiWriter;
 import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.Slices;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +79,153 @@ class VolumeSiteTest {
 
         assertThat(tissue(load(settings(1, "T1")), 0)).hasSize(6).allSatisfy(value -> assertThat(value)
                 .isCloseTo(-1 / 3f, within(1e-4f)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CT, 1", "PET, 1", "FDG-PET, 3000", "SUVbw, 1", "noNorm, 1", "ADC, 0.0002", "T1 map, 100"})
+    void aQuantitativeValueIsTheSameInAllPatientsAndIsExportedInItsUnit(String name, double unit) throws IOException {
+        describe(site, LESION, "CT", name);
+        write(site, "p1", CT, phantom(0, 2.5 * unit, 3 * unit));
+        write(site, "p2", CT, phantom(0, 2.5 * unit, 12 * unit));
+
+        DatasetSettings settings = suggestedChannels();
+        SiteDataset data = load(settings);
+        new CaseWriter(root, "").stack("out", List.of(data.sample(SLICES, 0)), settings, 3);
+
+        assertThat(Set.copyOf(tissue(data, 1))).hasSize(1);
+        float[] exported = Slices.read(List.of(root.resolve("images/out_0001.nii.gz")), Optional.empty())
+                .channels()
+                .get(0)[0];
+        assertThat(exported[TISSUE] / unit).isCloseTo(2.5, within(0.01));
+        assertThat(exported[3 * SIDE + 8] / unit).isCloseTo(12, within(0.01));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PET:0..20, 3000", "PET:0..60000, 1"})
+    void refusesAnotherUnitThanThatOfAFixedRange(String channel, double unit) throws IOException {
+        write(site, "p1", phantom(0, 3 * unit, 12 * unit));
+
+        assertThatThrownBy(() -> load(settings(1, channel)))
+                .hasMessageContainingAll("p1", "another unit", "PET:percentile", "ADG-210");
+        assertThat(tissue(load(settings(1, "PET:percentile")), 0).get(0)).isCloseTo(-0.5f, within(1e-4f));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, true", "1, 0, true", "1, -1024, false", "0, NaN, false"})
+    void aConstantChannelIsMissing(int channel, double value, boolean isNamed) throws IOException {
+        Voxels[] channels = {MR, MR};
+        channels[channel] = (x, y, z) -> value;
+        write(site, "p1", channels);
+        write(root.resolve("north"), "p2", phantom(0, 600, 900), MR);
+        if (isNamed) {
+            describe(site, LESION, "T1", "T2");
+            describe(root.resolve("north"), LESION, "T1", "T2");
+        }
+
+        String name = isNamed ? "T" + (channel + 1) : "channel" + channel;
+        assertThat(load(suggestedChannels()).missingChannels()).containsExactly(name);
+        assertThat(suggested()).containsEntry("generator.siteCode", 0);
+        assertThat(inspection().seriousWarnings()).isEmpty();
+        assertThat(inspection().all()).anyMatch(line -> line.contains(name + " is constant in 1 of 1"));
+    }
+
+    @Test
+    void anUnnamedChannelThatIsConstantEverywhereIsLeftOut() throws IOException {
+        write(site, "p1", MR, (x, y, z) -> 0, phantom(0, 600, 900));
+
+        assertThat(tissue(load(suggestedChannels()), 1).get(0)).isCloseTo(1 / 3f, within(1e-4f));
+        assertThat(inspection().all()).anyMatch(line -> line.contains("channel1 is constant"));
+    }
+
+    @Test
+    void aChannelThatIsConstantInSomeCasesIsMissingInThose() throws IOException {
+        describe(site, LESION, "T1", "T2");
+        write(site, "p1", MR, MR);
+        write(site, "p2", phantom(0, 600, 900), (x, y, z) -> 0);
+        TestImages.text(site.resolve("manifest.csv"), "file,split", "p1,train", "p2,train");
+
+        assertThat(inspection().all())
+                .anyMatch(line -> line.contains("T2 is constant in 1 of 2")
+                        && line.contains("p2")
+                        && line.contains("of their own"));
+        assertThatThrownBy(() -> load(suggestedChannels()))
+                .hasMessageContainingAll("p2", "constant", "two sites", "ADG-210");
+
+        TestImages.text(site.resolve("manifest.csv"), "file,split", "p1,train");
+        assertThat(load(suggestedChannels()).missingChannels()).isEmpty();
+        site = root.resolve("mercy-t1");
+        describe(site, LESION, "T1", "T2");
+        write(site, "p2", phantom(0, 600, 900), (x, y, z) -> 0);
+        assertThat(load(suggestedChannels()).missingChannels()).containsExactly("T2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, -141, true, p1.nii", "-1, 0, true, p1.nii", "2, 0, true, p1/lesion.nii", "1, 0, false, p1.nii"})
+    void labelsWithAWrongHeaderAreMatchedByIndexAsTheErrorAdvises(double dx, double x, boolean isPlaced, String file)
+            throws IOException {
+        write(site, "p1", CT);
+        int[] expected = labelValues("p1");
+        Files.delete(site.resolve("labels/p1.nii"));
+        NiftiWriter label = volume(LABEL).affine(dx, 0, 0, x, 0, 1, 0, 0, 0, 0, 3, 0);
+        (isPlaced ? label : label.unplaced()).write(site.resolve("labels/" + file));
+        String advice = "\"match_labels_by_index\": true";
+
+        assertThatThrownBy(this::inspection).hasMessageContainingAll(advice, "ADG-631");
+        TestImages.text(site.resolve("dataset.json"), "{" + advice + "}");
+        assertThat(labelValues("p1")).isEqualTo(expected);
+
+        // A run folder has a rewritten copy.
+        SiteFolder.open(site).description().writeTo(site, 1, "", List.of());
+        assertThat(labelValues("p1")).isEqualTo(expected);
+    }
+
+    @Test
+    void labelsOfAnotherSizeAreNeverMatchedByIndex() throws IOException {
+        write(site, "p1", CT);
+        volume(8, 8, LABEL).affine(2, 0, 0, 0, 0, 2, 0, 0, 0, 0, 3, 0).write(site.resolve("labels/p1.nii"));
+        TestImages.text(site.resolve("dataset.json"), "{\"match_labels_by_index\": true}");
+
+        assertThatThrownBy(this::inspection).hasMessageContaining("ADG-631").hasMessageNotContaining("by_index");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"42, false", "90, true"})
+    void inspectionAndTrainingCutEveryStackAsAcquired(double degrees, boolean isAnotherPlane) throws IOException {
+        for (int i = 0; i < 3; i++) {
+            double angle = Math.toRadians(i == 0 ? 90 - degrees : degrees);
+            double[] affine = {
+                Math.cos(angle), 0, -3 * Math.sin(angle), 0, Math.sin(angle), 0, 3 * Math.cos(angle), 0, 0, 1, 0, 0
+            };
+            volume(phantom(0, 300 + 50 * i, 900)).affine(affine).write(site.resolve("images/p" + i + ".nii"));
+            volume(LABEL).affine(affine).write(site.resolve("labels/p" + i + ".nii"));
+        }
+
+        Plane plane = (Plane) suggested().get("image.plane");
+        SiteDataset data = load(new DatasetSettings(SIDE, Fit.CROP, 0, List.of(Modality.parse("MR")), 1, plane, false));
+
+        assertThat(data.trainSize()).isEqualTo(3 * SLICES);
+        assertThat(data.mask(1, 0)).isEqualTo(data.mask(1 + SLICES, 0));
+        assertThat(inspection().all().stream().anyMatch(line -> line.contains("cut as acquired")))
+                .isEqualTo(isAnotherPlane);
+    }
+
+    @Test
+    void aQuantitativePictureKeepsItsScale() throws IOException {
+        describe(site, LESION, "noNorm");
+        TestImages.grey(site.resolve("labels/a.png"), 2, 0, 1);
+        TestImages.grey(site.resolve("images/a.png"), 2, 10, 90);
+        assertThat(suggested()).containsEntry("image.channels", List.of("grey:none"));
+
+        TestImages.grey16(site.resolve("images/a.png"), 4, 10, 10, 1800, 1800);
+        TestImages.grey(site.resolve("labels/a.png"), 4, 0, 0, 1, 1);
+        assertThat(suggested()).containsEntry("image.channels", List.of("grey:fixed:0..2000"));
+    }
+
+    private DatasetSettings suggestedChannels() {
+        return settings(
+                1,
+                ((List<?>) suggested().get("image.channels"))
+                        .stream().map(String::valueOf).toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -239,7 +389,7 @@ class VolumeSiteTest {
                 """);
 
         assertThat(suggested())
-                .containsEntry("image.channels", List.of("T2:percentile", "ADC:percentile"))
+                .containsEntry("image.channels", List.of("T2:percentile", "ADC:fixed:0..900"))
                 .containsEntry("image.classNames", List.of("background", "PZ"));
         assertThat(tissue(load(settings(1, "ADC")), 0).get(0)).isCloseTo(1 / 3f, within(1e-4f));
     }

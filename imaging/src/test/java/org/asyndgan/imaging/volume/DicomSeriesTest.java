@@ -24,6 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DicomSeriesTest {
 
+    private static final String BY_INDEX = "Their sizes match: if only the labels' header is wrong, add"
+            + " \"match_labels_by_index\": true to the site's dataset.json, and check the contact sheet of"
+            + " `asyndgan inspect`. Otherwise: ";
     private static final int WIDTH = 3;
 
     @TempDir
@@ -363,7 +366,7 @@ class DicomSeriesTest {
 
             refuses("Volume " + folder.resolve("images/p1") + " and its labels " + file + " cannot be"
                     + " aligned: only " + folder.resolve("images/p1")
-                    + " has a position. Save both with orientation and position."
+                    + " has a position. " + BY_INDEX + "Save both with orientation and position."
                     + " (ADG-631)");
         }
 
@@ -609,7 +612,8 @@ class DicomSeriesTest {
         return "Volume " + folder.resolve("images/p1") + " and its labels " + label
                 + " are not on the same voxel grid: they"
                 + " differ in " + difference
-                + ". Resample the labels to the image, by nearest neighbour, or export both again. (ADG-631)";
+                + ". " + BY_INDEX
+                + "Resample the labels to the image, by nearest neighbour, or export both again. (ADG-631)";
     }
 
     private static DicomWriter image(int number, int first) {

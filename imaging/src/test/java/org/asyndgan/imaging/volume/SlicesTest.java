@@ -207,14 +207,14 @@ class SlicesTest {
         }
 
         @Test
-        void acrossThickSlices() throws IOException {
+        void neverAcrossThickSlices() throws IOException {
             Path file = volume(COUNT).affine(1, 0, 0, 0, 0, 2, 0, 0, 0, 0, 9, 0).write(folder.resolve("p1.nii"));
 
             Slices slices = Slices.read(List.of(file), Optional.of(Plane.CORONAL));
 
-            assertThat(slices.plane()).isEqualTo(Plane.CORONAL);
+            assertThat(slices.plane()).isEqualTo(Plane.AXIAL);
             assertThat(List.of(slices.sliceSpacing(), slices.rowSpacing(), slices.columnSpacing()))
-                    .containsExactly(2.0, 9.0, 1.0);
+                    .containsExactly(9.0, 2.0, 1.0);
         }
     }
 
@@ -369,11 +369,12 @@ class SlicesTest {
     @EnumSource(names = {"SAGITTAL", "CORONAL", "AXIAL"})
     void padsLabelsThatAreCroppedToABox(Plane plane) throws IOException {
         double[] whole = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 7, 8};
-        pair(volume(COUNT), volume(whole));
+        double[] cubic = {1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0};
+        pair(volume(COUNT).affine(cubic), volume(whole).affine(cubic));
         int[][] expected = ReadCase.of(folder, Optional.of(plane)).labels();
 
         // The box holds the voxels (2, 1, 1) and (1, 1, 1) along its second axis.
-        pair(volume(COUNT), new NiftiWriter(1, 2, 1, 8, 7).affine(0, -1, 0, 2, 1, 0, 0, 1, 0, 0, 3, 3));
+        pair(volume(COUNT).affine(cubic), new NiftiWriter(1, 2, 1, 8, 7).affine(0, -1, 0, 2, 1, 0, 0, 1, 0, 0, 1, 1));
 
         assertThat(ReadCase.of(folder, Optional.of(plane)).labels()).isDeepEqualTo(expected);
     }

@@ -174,7 +174,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                     ErrorCode.CHANNEL_MISMATCH,
                     "Case " + scan.files().first() + " has only the channels " + scan.channelNames()
                             + ", but the network needs " + Modality.names(image.modalities()) + ". Add the missing"
-                            + " files, or train with --segmentation-augmentation strong,drop-channel=1@0.3.");
+                            + " files (a constant channel counts as missing), or train with --segmentation-augmentation strong,drop-channel=1@0.3.");
         }
         if (lacksChannel) {
             warnings.add("Some cases have only the channels " + scan.channelNames() + "; the others are left blank.");
@@ -191,10 +191,12 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         if (scan.volume().isPresent() && !run.dataset().hasVolumes()) {
             warnings.add("The network was trained on pictures, so the spacing and plane of volumes cannot be matched.");
         }
-        if (scan.spacing()[1] > 2 * Math.max(scan.spacing()[2], image.spacing())
-                || scan.spacing()[2] > 2 * Math.max(scan.spacing()[1], image.spacing())) {
-            warnings.add("Some volumes have thick slices in another plane than that of training, " + image.plane()
-                    + ". They were resliced, which blurs them.");
+        if (run.dataset().hasVolumes() && scan.volume().orElseThrow().plane() != image.plane()) {
+            warnings.add("Some volumes are stacks in another plane than the network's, " + image.plane()
+                    + ", and were cut as acquired. Their masks are poor unless it was also trained on such slices.");
+        }
+        if (scan.isBlank()) {
+            warnings.add("Image " + scan.files().first() + " shows nothing but noise, so its mask is empty.");
         }
     }
 
