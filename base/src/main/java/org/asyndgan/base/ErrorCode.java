@@ -55,6 +55,7 @@ public enum ErrorCode {
     REFERENCE_INVALID(224),
     REFERENCE_MISFIT(225),
     REFERENCE_CHANGED(226),
+    PROFILE_INVALID(229),
 
     // Snapshots, replay and audits
     SNAPSHOT_NOT_WRITTEN(301),

@@ -42,6 +42,7 @@ public final class Asyndgan implements Runnable {
             TrainCommand.class,
             ProvisionCommand.class,
             RegistryProxyCommand.class,
+            PlanCommand.class,
             GeneratorCommand.class,
             SiteCommand.class,
             RunsCommand.class,

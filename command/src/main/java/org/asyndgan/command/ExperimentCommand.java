@@ -29,6 +29,7 @@ import org.asyndgan.imaging.dataset.LesionSizeSplit;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.nn.backend.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,8 +182,10 @@ public final class ExperimentCommand implements Runnable {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
-        RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
-        screen.note(DataSettings.describe(fitted, summary));
+        RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), summary.profile(), epsilon.isPresent());
+        screen.note(DataSettings.describe(fitted, summary.profile()));
+        ProfileChecks.lostClasses(summary.profile(), fitted.dataset())
+                .forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());
         NameCheck.unusedChannels(files, fitted.dataset()).forEach(screen::note);
         References references = LocalReferences.read(fitted, reference, all, epsilon.isPresent(), screen::note);

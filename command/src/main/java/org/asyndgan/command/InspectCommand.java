@@ -4,20 +4,15 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.command.plan.DataSettings;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.ProfileFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,7 +24,7 @@ import picocli.CommandLine.Spec;
         name = "inspect",
         description = {
             "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
-                    + " the train/test split and any warnings. Also writes a contact sheet.",
+                    + " the train/test split, the sites' profiles and any warnings. Also writes a contact sheet.",
             "The exit code is 1 if the folder is unusable or the sheet cannot be written."
         },
         footer = "  ./asyndgan inspect --data /data/brain")
@@ -50,20 +45,48 @@ public final class InspectCommand implements Callable<Integer> {
             description = "PNG file for a contact sheet of what the networks will see (${DEFAULT-VALUE}).")
     private Path sheet = Path.of("inspect.png");
 
+    @Option(
+            names = "--profile",
+            paramLabel = "FILE",
+            description = "Writes one site's profile as JSON, for the centre's `asyndgan plan`. Name it SITE.json.")
+    private Path profile;
+
+    @Option(
+            names = "--withhold-statistics",
+            description = "Leaves the intensities out of the profile. Use it with differential privacy.")
+    private boolean withholdsStatistics;
+
+    @Mixin
+    private final RunFlags flags = PlanCommand.runFlags(RunSettings.DEFAULT.values().keySet().stream()
+            .filter(path -> !path.startsWith("image."))
+            .toArray(String[]::new));
+
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
-        DatasetSummary summary = DatasetSummary.of(folder);
+        if (profile != null
+                && (folder.sites().size() > 1 || folder.trainingSites().isEmpty())) {
+            throw new IllegalArgumentException(
+                    "--profile describes the training cases of one site; pass that site's folder as --data");
+        }
+        DatasetSummary summary = DatasetSummary.of(
+                folder, RunSettings.DEFAULT.with(flags.given()).image().plane());
         Inspection inspection = Inspection.of(folder, summary);
-        inspection.all().forEach(out::println);
+        inspection.lines().forEach(out::println);
+        RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);
         if (!inspection.seriousWarnings().isEmpty()) {
             out.println("train and experiment reject this data unless you pass "
                     + Warning.flagToAccept(inspection.seriousWarnings()) + ".");
         }
-        RunSettings run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), folder, summary, false);
-        out.println("Run flags that suit this data, for the generator of an async federation (train needs none):");
-        out.println("  " + flags(run));
+        if (profile != null) {
+            ProfileFile.write(profile, summary.sites().get(0).profile(), withholdsStatistics);
+            out.println(
+                    "Profile, to read and then send to the centre: " + profile
+                            + (withholdsStatistics
+                                    ? ""
+                                    : ". It has mean intensities, which differential privacy does not cover; --withhold-statistics omits them."));
+        }
         try {
             ContactSheet.write(sheet, folder, run);
         } catch (UncheckedIOException e) {
@@ -72,21 +95,5 @@ public final class InspectCommand implements Callable<Integer> {
         }
         out.println("Contact sheet, which shows real images: " + sheet);
         return 0;
-    }
-
-    /** The flags for the settings that differ from the defaults, quoted for a shell where necessary. */
-    private static String flags(RunSettings run) {
-        Map<String, Object> defaults = RunSettings.DEFAULT.values();
-        StringJoiner flags = new StringJoiner(" ");
-        run.values().forEach((path, value) -> {
-            if (path.equals("image.size") || !value.equals(defaults.get(path))) {
-                String text = value instanceof List<?> list
-                        ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
-                        : value.toString();
-                flags.add(RunFlags.flag(path) + "="
-                        + (text.matches("[\\w,.:=+@-]*") ? text : "'" + text.replace("'", "'\\''") + "'"));
-            }
-        });
-        return flags.toString();
     }
 }

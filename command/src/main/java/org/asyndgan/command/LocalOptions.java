@@ -111,7 +111,7 @@ final class LocalOptions {
             RunSettings run = LocalReferences.read(
                             settled, local.referenceFolder(), data.folder(), local.withholdsStatistics(), screen::note)
                     .pinnedIn(settled);
-            if (data.summary().images().lacksChannels()
+            if (data.summary().profile().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
                 // Loading fails if a label value or a channel does not fit the run.
                 data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));

@@ -207,7 +207,7 @@ class PartialLabelsTest {
         folder = DatasetFolder.open(data)
                 .with(LabelMapping.parse(rules.isEmpty() ? List.of() : List.of(rules.split(",", -1))));
         DatasetSummary summary = DatasetSummary.of(folder);
-        run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), folder, summary, false)
+        run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), summary.profile(), false)
                 .with(Map.of(
                         "discriminator.width", 4, "discriminator.augmented", true, "generator.samples", 4 * DEPTH));
         return Inspection.of(folder, summary).seriousWarnings();

@@ -92,7 +92,11 @@ class SyntheticVolumesTest {
                 96,
                 "generator.realMasks",
                 true);
-        run = DataSettings.apply(RunSettings.DEFAULT.with(given), given.keySet(), data, DatasetSummary.of(data), false);
+        run = DataSettings.apply(
+                RunSettings.DEFAULT.with(given),
+                given.keySet(),
+                DatasetSummary.of(data).profile(),
+                false);
         sites = data.sites().stream()
                 .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16])
                         .withStatistics(run))

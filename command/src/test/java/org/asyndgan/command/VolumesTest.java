@@ -74,20 +74,19 @@ class VolumesTest {
     }
 
     @Test
-    void inspectPrintsFlagsThatGiveAGeneratorTheSettingsOfTrain() {
-        String flags = inspect()
-                .lines()
-                .filter(line -> line.contains("--image-size="))
-                .findFirst()
-                .orElseThrow();
+    void planWritesARunFileThatGivesAGeneratorTheSettingsOfTrain() {
+        Path profile = folder.resolve("mercy.json");
+        said("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"), "--profile=" + profile);
+        said("plan", profile.toString(), "--out=" + folder.resolve("run.json"));
 
-        RunSettings run = WorkerFlagsTest.parse(("generator" + flags).split(" +"))
+        RunSettings run = WorkerFlagsTest.parse("generator", "--run-file=" + folder.resolve("run.json"))
                 .runFlags()
                 .apply(RunSettings.DEFAULT);
 
         DatasetFolder found = DatasetFolder.open(data);
         assertThat(run)
-                .isEqualTo(DataSettings.apply(RunSettings.DEFAULT, Set.of(), found, DatasetSummary.of(found), false));
+                .isEqualTo(DataSettings.apply(
+                        RunSettings.DEFAULT, Set.of(), DatasetSummary.of(found).profile(), false));
         assertThat(run.image().channels()).containsExactly("CT:-160..240");
         assertThat(run.image().classNames()).containsExactly("background", "liver");
         assertThat(run.image().spacing()).isEqualTo(1);
@@ -115,7 +114,7 @@ class VolumesTest {
         DatasetSummary summary = DatasetSummary.of(found, Plane.CORONAL);
         RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.CORONAL);
 
-        assertThatThrownBy(() -> DataSettings.apply(requested, Set.of("image.plane"), found, summary, false))
+        assertThatThrownBy(() -> DataSettings.apply(requested, Set.of("image.plane"), summary.profile(), false))
                 .hasMessageContainingAll("axial", "omit --image-plane");
     }
 
@@ -133,11 +132,11 @@ class VolumesTest {
         LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
 
         RunSettings run = DataSettings.apply(
-                requested, Set.of("image.plane", "image.size"), found.folder(), found.summary(), false);
+                requested, Set.of("image.plane", "image.size"), found.summary().profile(), false);
 
         // A sagittal slice is 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
         assertThat(run.image().spacing()).isEqualTo(1.25);
-        assertThat(DataSettings.describe(run, found.summary())).contains("1.3 times coarser than the data");
+        assertThat(DataSettings.describe(run, found.summary().profile())).contains("1.3 times coarser than the data");
         assertThat(run.image().symmetry()).isEqualTo(Augmentation.NONE);
         assertThat(found.summary().trainImages()).isEqualTo(SIDE);
     }

@@ -73,7 +73,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                 .collect(Collectors.joining(", "));
         return sites().size() + (sites().size() == 1 ? " site" : " sites") + " with training cases (" + each + "), "
                 + summary.cases(Split.TEST) + " held-out test cases, " + "channels "
-                + String.join(", ", Modality.names(summary.images().channels()))
+                + String.join(", ", Modality.names(summary.profile().channels()))
                 + ", " + summary.classes().classes() + " classes";
     }
 

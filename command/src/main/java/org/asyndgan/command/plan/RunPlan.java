@@ -14,7 +14,9 @@ import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.inspect.ProfileChecks;
 
 /**
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
@@ -64,7 +66,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         DatasetSummary images = data.summary();
         int sites = data.sites().size();
         UnaryOperator<RunSettings> fitted =
-                base -> DataSettings.apply(base, given, data.folder(), images, local.hasDifferentialPrivacy());
+                base -> DataSettings.apply(base, given, images.profile(), local.hasDifferentialPrivacy());
         RunSettings run = fitted.apply(requested);
         if (!given.containsAll(SCHEDULE)) {
             int laterUNets = 1 + (local.baselines() ? sites : 0);
@@ -76,7 +78,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             RunForecast forecast =
                     new RunForecast(StepTimes.measure(run), sites, uNets, laterUNets, cores, images.trainImages());
             // The spacing depends on the size, so the data's settings are applied again.
-            RunSettings scheduled = withSchedule(run, shorterSide(run, images), forecast);
+            RunSettings scheduled =
+                    withSchedule(run, shorterSide(run, images.profile().grid()), forecast);
             run = fitted.apply(requested.with(Map.of(
                             "generator.samples",
                             scheduled.generator().samples(),
@@ -94,7 +97,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             }
         }
         run = withAugmentation(run, sites, images.trainImages());
-        notes.accept(DataSettings.describe(run, images));
+        notes.accept(DataSettings.describe(run, images.profile()));
+        ProfileChecks.lostClasses(images.profile(), run.dataset()).forEach(warning -> notes.accept(warning.toString()));
         NameCheck.unusedChannels(data.folder(), run.dataset()).forEach(notes);
         if (run.image().body() && !local.withholdsBody()) {
             for (SiteFolder site : data.sites()) {
@@ -178,7 +182,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return sizes.isEmpty() ? List.of(Math.max(Math.max(16, unit), shorterSide / unit * unit)) : sizes;
     }
 
-    private int shorterSide(RunSettings run, DatasetSummary images) {
+    private int shorterSide(RunSettings run, Grid grid) {
         if (run.dataset().hasVolumes()) {
             // The defaults were measured at the data's patch size, so larger ones are chosen only with a time budget.
             return hours.isEmpty()
@@ -186,10 +190,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                     : Math.max(run.image().patch(), run.image().size());
         }
         if (run.image().fit() == Fit.RESIZE) {
-            return images.images().shorterSide(0.5);
+            return grid.shorterSide();
         }
-        return run.image().loadSize() > 0
-                ? run.image().loadSize()
-                : images.images().shorterSide(0);
+        return run.image().loadSize() > 0 ? run.image().loadSize() : grid.minShorterSide();
     }
 }

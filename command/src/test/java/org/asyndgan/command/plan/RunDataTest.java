@@ -186,8 +186,8 @@ class RunDataTest {
     private RunSettings keptLikeTheOriginal() {
         LocalData.of(settings, run, Plane.NONE);
         LocalData resumed = LocalData.of(settings, run, Plane.NONE);
-        RunSettings derived =
-                DataSettings.apply(RunSettings.DEFAULT, Set.of(), resumed.folder(), resumed.summary(), false);
+        RunSettings derived = DataSettings.apply(
+                RunSettings.DEFAULT, Set.of(), resumed.summary().profile(), false);
         SiteFolder original =
                 DatasetFolder.open(Path.of(settings.data())).sites().get(0);
         SiteFolder kept = resumed.sites().get(0);

@@ -10,6 +10,7 @@ import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.imaging.dataset.Warning;
 
 /** Receives the generator's progress, for logs, metrics and events. */
 public interface GeneratorObserver extends SnapshotSchedule.Observer {
@@ -24,6 +25,9 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
 
     /** Called after a record is committed, with the site reports of the gradients that it folds. */
     default void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {}
+
+    /** Called with all current differences between the sites' data, after sites have joined and after recovery. */
+    default void sitesCompared(List<Warning> warnings) {}
 
     default void previewed(List<Preview> previews) {}
 

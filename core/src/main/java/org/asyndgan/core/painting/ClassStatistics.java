@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.asyndgan.imaging.inspect.SiteProfile;
 
 /**
  * The intensities of the classes at one site: how they vary between patients, and within a patient.
@@ -24,7 +25,7 @@ public record ClassStatistics(List<Entry> entries) {
     public static final ClassStatistics NONE = new ClassStatistics(List.of());
 
     /** The number of patients that must have a class before its statistics may leave a site. */
-    public static final int MIN_PATIENTS = 5;
+    public static final int MIN_PATIENTS = SiteProfile.MIN_PATIENTS;
 
     /** No standard deviation of values in [-1, 1] exceeds this. */
     static final float MAX_LOADING = 2;

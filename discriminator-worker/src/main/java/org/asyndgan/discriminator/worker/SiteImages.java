@@ -21,6 +21,7 @@ import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -108,9 +109,10 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         SiteDataset measured = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
         SiteDataset dataset = skipsBody || properties.sharesBody() ? measured : measured.withoutBody();
         requireSameMeaning(run, folder, dataset, properties.accepted());
-        if (run.image().symmetry().compareTo(read.summary().images().symmetryLimit()) > 0) {
+        if (run.image().symmetry().compareTo(read.summary().profile().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
         }
+        ProfileChecks.lostClasses(read.summary().profile(), settings).forEach(warning -> LOG.warn("{}", warning));
         int warnings = read.inspection().warnings().size();
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);

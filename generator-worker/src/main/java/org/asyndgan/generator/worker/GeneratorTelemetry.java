@@ -33,6 +33,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.transport.link.LossyOutbox;
 import org.asyndgan.worker.RunContext;
@@ -75,6 +76,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType MEMBER = info("member").published().problem("{site}", "");
     private static final EventType PARTICIPATION =
             info("participation").published().problem("state of {site}", "{problem}");
+    private static final EventType COMPARED = debug("compared").published();
+    private static final EventType SITES_DIFFER = warn("sitesDiffer").published();
     private static final EventType STALLED = warn("stalled")
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
@@ -354,6 +357,13 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("clipped." + site, share.clipped())
                 .with("dataset." + site, share.dataset())
                 .emit());
+    }
+
+    @Override
+    public void sitesCompared(List<Warning> warnings) {
+        telemetry.event(COMPARED).with("warnings", warnings.size()).emit();
+        warnings.forEach(
+                warning -> telemetry.event(SITES_DIFFER).with("reason", warning).emit());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -345,6 +346,16 @@ public final class Scan {
                                 : own.get(positions[c])
                                         .normalized(z, run.channels().get(c))))
                 .toList());
+    }
+
+    /** The channels of a slice on its own grid, by name, normalised as in the given {@link #suggestedChannels}. */
+    public Map<String, IntToDoubleFunction> normalizedSlice(int z, List<Modality> suggested) {
+        Map<String, IntToDoubleFunction> slice = new TreeMap<>();
+        List<Channel> own = List.copyOf(channels.values());
+        for (int c = 0; c < own.size(); c++) {
+            slice.put(suggested.get(c).name(), own.get(c).normalized(z, suggested.get(c)));
+        }
+        return slice;
     }
 
     /** Returns the slices at the run's scale, without padding, with masks of only the background and the body. */

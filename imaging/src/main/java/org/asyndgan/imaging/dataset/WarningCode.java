@@ -37,6 +37,17 @@ public enum WarningCode {
     NO_SHARED_CHANNEL(Severity.SERIOUS),
     UNTRAINED_CHANNEL(Severity.SERIOUS),
 
+    SWAPPED_LABELS(Severity.SERIOUS),
+    SWAPPED_CHANNELS(Severity.SERIOUS),
+    SPACING_UNITS(Severity.SERIOUS),
+    FLIPPED_SITE(Severity.MINOR),
+    FIELD_OF_VIEW(Severity.MINOR),
+    SLICE_SPACING(Severity.MINOR),
+    CLASS_SIZE(Severity.MINOR),
+    CLASS_POSITION(Severity.MINOR),
+    CLASS_INTENSITY(Severity.MINOR),
+    LOST_CLASS(Severity.MINOR),
+
     CLASS_NAMES(Severity.SERIOUS),
     UNNAMED_LABELS(Severity.SERIOUS),
     LABEL_VALUES(Severity.SERIOUS),

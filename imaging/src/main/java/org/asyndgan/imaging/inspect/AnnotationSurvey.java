@@ -68,7 +68,7 @@ public final class AnnotationSurvey {
                     WarningCode.ABSENT_CLASS,
                     "never labels " + names(classes, absent) + " in its "
                             + (site.cases(Split.TRAIN).isEmpty() ? "test" : "training") + " cases"
-                            + howToDeclare(absent)));
+                            + howToDeclare(site.name(), absent)));
         }
         List<Integer> patchy = undeclared.stream()
                 .filter(value -> !absent.contains(value) && isPatchy(value))
@@ -76,7 +76,8 @@ public final class AnnotationSurvey {
         if (!patchy.isEmpty()) {
             warnings.add(warning(
                     WarningCode.INCOMPLETE_CASES,
-                    "labels " + names(classes, patchy) + " in only some of its cases" + howToDeclare(patchy)));
+                    "labels " + names(classes, patchy) + " in only some of its cases"
+                            + howToDeclare(site.name(), patchy)));
         }
         List<Integer> sparse = classes.values().stream()
                 .filter(value -> areMany(count(one -> one.sparse().contains(value))))
@@ -133,15 +134,15 @@ public final class AnnotationSurvey {
         return cases.values().stream().filter(test).count();
     }
 
-    private String howToDeclare(List<Integer> values) {
+    static String howToDeclare(String site, List<Integer> values) {
         return ". If the images show what is not labelled, it would count as background: declare it with --label-map "
                 + values.stream()
-                        .map(value -> new PartialLabels(site.name(), value, 0).toString())
+                        .map(value -> new PartialLabels(site, value, 0).toString())
                         .collect(Collectors.joining(","))
                 + " (unlabelled-in-N if it lies within label N).";
     }
 
-    private static String names(ClassTable classes, List<Integer> values) {
+    static String names(ClassTable classes, List<Integer> values) {
         return values.stream()
                 .map(value -> classes.names().getOrDefault(value, "the value " + value))
                 .collect(Collectors.joining(", "));

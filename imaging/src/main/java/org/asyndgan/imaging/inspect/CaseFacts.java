@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelCoverage;
@@ -18,19 +19,42 @@ import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
 
 /** All that an inspection needs to know about one case. It depends only on the case's files, so it can be cached. */
-public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label, List<String> remarks) {
+public record CaseFacts(
+        Grid grid,
+        Channels channels,
+        Pixels image,
+        Labels label,
+        Map<Integer, ClassSums> classes,
+        List<String> remarks) {
 
     static CaseFacts of(LoadedCase loaded) {
         Scan scan = loaded.scan();
         double[] spacing = scan.spacing();
         Plane plane = scan.volume().map(Slices::plane).orElse(Plane.NONE);
+        var grid = new Grid(plane, scan.slices(), scan.height(), scan.width(), spacing[0], spacing[1], spacing[2]);
         return new CaseFacts(
-                new Grid(plane, scan.slices(), scan.height(), scan.width(), spacing[0], spacing[1], spacing[2]),
+                grid,
                 new Channels(
                         scan.channelNumbers(), scan.channelNames(), scan.suggestedChannels(), scan.constantChannels()),
                 Pixels.of(loaded),
                 Labels.of(loaded),
+                classesOf(loaded, grid),
                 scan.volume().map(Slices::remarks).orElse(List.of()));
+    }
+
+    private static Map<Integer, ClassSums> classesOf(LoadedCase loaded, Grid grid) {
+        Map<Integer, ClassSums> classes = new TreeMap<>();
+        List<Modality> channels = loaded.scan().suggestedChannels();
+        for (int z = 0; z < grid.slices(); z++) {
+            int first = z * grid.height() * grid.width();
+            ClassSums.addAll(
+                    classes,
+                    ClassSums.ofSlice(
+                            grid,
+                            p -> loaded.label().at(first + p),
+                            loaded.scan().normalizedSlice(z, channels)));
+        }
+        return classes;
     }
 
     private static BigInteger digestOf(RawImage image) {
@@ -95,8 +119,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
             boolean whiteZero,
             List<String> hiddenSegments,
             LabelSurvey survey,
-            LabelCoverage coverage,
-            Map<Integer, double[]> moments) {
+            LabelCoverage coverage) {
 
         static Labels of(LoadedCase loaded) {
             RawImage label = loaded.label();
@@ -109,8 +132,7 @@ public record CaseFacts(Grid grid, Channels channels, Pixels image, Labels label
                     loaded.isWhiteZero(),
                     loaded.scan().volume().map(Slices::hiddenSegments).orElse(List.of()),
                     survey,
-                    LabelCoverage.of(loaded),
-                    Laterality.moments(label, loaded.scan().height()));
+                    LabelCoverage.of(loaded));
         }
     }
 }

@@ -34,20 +34,18 @@ final class ClassNameCheck {
             for (int j = 0; j < i; j++) {
                 DatasetSummary.Site earlier = sites.get(j);
                 String both = "Sites " + earlier.name() + " and " + site.name();
-                check.compare(
-                        both, "classes", names.get(j), names.get(i), "dataset.json with channel_names and labels");
-                check.compare(both, "mask colours", earlier.colours(), site.colours(), "labelmap.txt");
+                check.compareColours(both, earlier.colours(), site.colours());
             }
         }
         return check.warnings;
     }
 
-    private void compare(String sites, String what, Map<Integer, String> one, Map<Integer, String> other, String file) {
+    private void compareColours(String sites, Map<Integer, String> one, Map<Integer, String> other) {
         if (ClassTable.disagree(one, other)) {
             warnings.add(new Warning(
                     WarningCode.CLASS_NAMES,
-                    sites + " number their " + what + " differently (" + Inspection.listed(one)
-                            + "; and " + Inspection.listed(other) + "). Give both the same classes in a " + file
+                    sites + " number their mask colours differently (" + Inspection.listed(one)
+                            + "; and " + Inspection.listed(other) + "). Give both the same classes in a labelmap.txt"
                             + ", or remap one with --label-map SITE:FROM=TO."));
         }
     }

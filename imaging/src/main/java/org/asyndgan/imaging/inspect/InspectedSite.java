@@ -3,6 +3,7 @@ package org.asyndgan.imaging.inspect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -53,7 +54,12 @@ public record InspectedSite(SiteDataset dataset, DatasetSummary summary, Inspect
         DatasetSummary.Site site = survey.site();
         List<Warning> warnings = new ArrayList<>(site.warnings());
         warnings.addAll(duplicates.warnings());
-        DatasetSummary summary = new DatasetSummary(List.of(site), table, site.images(), warnings, duplicates.notes());
+        DatasetSummary summary = new DatasetSummary(
+                List.of(site),
+                table,
+                new DataProfile(Map.of(site.name(), site.profile())),
+                warnings,
+                duplicates.notes());
         return new InspectedSite(dataset, summary, Inspection.of(alone, summary));
     }
 

@@ -1,7 +1,6 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +13,6 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Names;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.imaging.dataset.SkippedFiles;
@@ -53,7 +51,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 + (summary.cases(Split.VALIDATION) == 0 ? "" : ", " + summary.cases(Split.VALIDATION) + " validation")
                 + " and " + summary.cases(Split.TEST) + " test cases, "
                 + "channels "
-                + String.join(", ", Modality.names(summary.images().channels())) + ", label values "
+                + String.join(", ", Modality.names(summary.profile().channels())) + ", label values "
                 + summary.classes());
         for (DatasetSummary.Site site : summary.sites()) {
             lines.add(line(site));
@@ -62,13 +60,19 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 remarks.add(site.name() + ": " + note);
             }
         }
-        lines.add("  augmentation: " + summary.symmetry().description()
-                + (summary.images().symmetryLimit() == Augmentation.NONE ? ", because a class keeps to one side" : ""));
+        lines.add("  augmentation: " + summary.profile().symmetry().description()
+                + (summary.profile().symmetryLimit() == Augmentation.NONE
+                        ? ", because a class keeps to one side"
+                        : ""));
         for (String note : ofAllSites(folder, summary)) {
             lines.add("  " + note);
             remarks.add(note);
         }
-        return new Inspection(lines, remarks, warnings(folder, summary)).plus(NameCheck.of(folder));
+        return new Inspection(lines, remarks, warnings(folder, summary))
+                .plus(NameCheck.of(
+                        folder,
+                        summary.profile().classNames(),
+                        summary.profile().merged().names()));
     }
 
     /** Returns this report followed by another. */
@@ -81,8 +85,8 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
 
     private static List<String> ofAllSites(DatasetFolder folder, DatasetSummary summary) {
         List<String> notes = new ArrayList<>(summary.notes());
-        if (!folder.classNames().isEmpty()) {
-            notes.add("Classes: " + listed(folder.classNames()));
+        if (!summary.profile().classNames().isEmpty()) {
+            notes.add("Classes: " + listed(summary.profile().classNames()));
         }
         Set<String> columns = new LinkedHashSet<>();
         folder.sites().forEach(site -> columns.addAll(site.skipped().columns()));
@@ -152,10 +156,10 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 site.sizes().entrySet().stream()
                         .map(size -> size.getKey() + (site.sizes().size() == 1 ? "" : " (" + size.getValue() + ")"))
                         .collect(Collectors.joining(", ")),
-                site.images().plane() == Plane.NONE
+                site.profile().grid().plane() == Plane.NONE
                         ? site.bits() + " bits, " + site.darkest() + " to " + site.brightest()
-                        : site.trainImages() + " " + site.images().plane() + " training slices of "
-                                + String.join(", ", Modality.names(site.images().channels())),
+                        : site.trainImages() + " " + site.profile().grid().plane() + " training slices of "
+                                + String.join(", ", site.profile().channels().names()),
                 site.labelValues(),
                 site.foreground() * 100);
     }
@@ -167,9 +171,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         }
         warnings.addAll(PatientOverlap.warnings(folder));
         warnings.addAll(SkippedFiles.warnings(folder));
-        warnings.addAll(summary.images().warnings());
-        warnings.addAll(channels(summary));
-        warnings.addAll(conventions(summary));
+        warnings.addAll(ProfileChecks.of(summary.profile()));
         warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
             if (site.cases(Split.TRAIN) > 0 && site.trainImages() < FEW_CASES) {
@@ -200,68 +202,5 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             }
         }
         return warnings;
-    }
-
-    /** Warns about sites that lack channels, and about sites that share none, which suggests different spellings. */
-    private static List<Warning> channels(DatasetSummary summary) {
-        List<Warning> warnings = new ArrayList<>();
-        List<String> all = Modality.names(summary.images().channels());
-        List<String> trained = summary.images().trainedChannels();
-        if (trained.size() < all.size() && !all.equals(Modality.RGB)) {
-            return List.of(
-                    new Warning(
-                            WarningCode.UNTRAINED_CHANNEL,
-                            "The training cases have only the channels " + trained + " of " + all
-                                    + ", so nothing would train the others. Add their files, or remove them from the test cases."));
-        }
-        for (DatasetSummary.Site site : summary.sites()) {
-            List<String> own = site.images().trainedChannels();
-            if (own.size() < all.size() && all.equals(Modality.RGB)) {
-                warnings.add(new Warning(
-                        WarningCode.GREY_AS_RGB, "Site " + site.name() + " has grey images, which are used as RGB."));
-            } else if (own.size() < all.size()) {
-                boolean isAlone = summary.sites().stream()
-                        .filter(other -> !other.name().equals(site.name()))
-                        .flatMap(other -> Modality.names(other.images().channels()).stream())
-                        .noneMatch(
-                                name -> own.stream().map(Names::channelKey).anyMatch(Names.channelKey(name)::equals));
-                warnings.add(new Warning(
-                        isAlone ? WarningCode.NO_SHARED_CHANNEL : WarningCode.MISSING_CHANNEL,
-                        "Site " + site.name() + " has only the channels " + own + " of " + all
-                                + (isAlone
-                                        ? ", and shares none with another site. If they are the same modality, give"
-                                                + " them the same name in dataset.json."
-                                        : ".")));
-            }
-        }
-        return warnings;
-    }
-
-    /** Warns about sites with disjoint foreground values, which probably encode the same class differently. */
-    private static List<Warning> conventions(DatasetSummary summary) {
-        List<Warning> warnings = new ArrayList<>();
-        List<DatasetSummary.Site> marked = summary.sites().stream()
-                .filter(site -> !marks(site).isEmpty() && site.annotation().partialCases() == 0)
-                .toList();
-        for (int i = 1; i < marked.size(); i++) {
-            DatasetSummary.Site first = marked.get(0);
-            DatasetSummary.Site other = marked.get(i);
-            if (Collections.disjoint(marks(first), marks(other))) {
-                warnings.add(new Warning(
-                        WarningCode.LABEL_VALUES,
-                        "Sites " + first.name() + " and " + other.name()
-                                + " have no label value above 0 in common (" + first.labelValues() + " and "
-                                + other.labelValues()
-                                + "). If they mean the same classes, remap them with --label-map, such"
-                                + " as " + other.name() + ":"
-                                + marks(other).get(marks(other).size() - 1) + "="
-                                + marks(first).get(marks(first).size() - 1) + "."));
-            }
-        }
-        return warnings;
-    }
-
-    private static List<Integer> marks(DatasetSummary.Site site) {
-        return site.labelValues().stream().filter(value -> value > 0).toList();
     }
 }

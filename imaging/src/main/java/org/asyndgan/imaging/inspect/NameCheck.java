@@ -34,14 +34,19 @@ public final class NameCheck {
 
     /** Checks the names within and between the sites. The report names files. */
     public static Inspection of(DatasetFolder folder) {
+        return of(folder, folder.classNames(), List.of());
+    }
+
+    /** Like {@link #of(DatasetFolder)}, given the spellings that a run will use. */
+    static Inspection of(DatasetFolder folder, Map<Integer, String> classNames, List<String> channelNames) {
         NameCheck check = new NameCheck();
         for (SiteFolder site : folder.sites()) {
             check.labels(site);
             check.patients(site);
         }
         check.guesses.addAll(PatientOverlap.notes(folder));
-        check.classes(folder);
-        check.channels(folder);
+        check.classes(folder, classNames);
+        check.channels(folder, channelNames);
         return check.report();
     }
 
@@ -103,10 +108,9 @@ public final class NameCheck {
         }
     }
 
-    private void classes(DatasetFolder folder) {
+    private void classes(DatasetFolder folder, Map<Integer, String> all) {
         Set<Set<String>> together = new HashSet<>();
         Set<String> inferred = new HashSet<>();
-        Map<Integer, String> all = folder.classNames();
         for (SiteFolder site : folder.sites()) {
             structures(site);
             Map<Integer, String> own = site.classNames();
@@ -173,8 +177,9 @@ public final class NameCheck {
                                 + ". In the labels of dataset.json, give each structure the value of its class, or 0 to skip it."));
     }
 
-    private void channels(DatasetFolder folder) {
+    private void channels(DatasetFolder folder, List<String> preferred) {
         Map<String, String> spellings = new HashMap<>();
+        preferred.forEach(name -> spellings.put(Names.channelKey(name), name));
         Set<Set<String>> together = new HashSet<>();
         for (SiteFolder site : folder.sites()) {
             Set<String> own = new HashSet<>();
@@ -190,14 +195,20 @@ public final class NameCheck {
                 together.add(own);
             }
         }
-        List<String> pairs = neverTogether(together, Names::mayBeOneChannel);
-        if (!pairs.isEmpty()) {
-            warnings.add(
-                    new Warning(
-                            WarningCode.SYNONYMS,
-                            "The channels " + Listing.some(pairs)
-                                    + " never occur at one site. If they are one modality, give them the same name in dataset.json."));
+        warnings.addAll(synonymousChannels(together));
+    }
+
+    /** Warns about channels that may be one modality, given each site's channels in a common spelling. */
+    static List<Warning> synonymousChannels(Set<Set<String>> sites) {
+        List<String> pairs = neverTogether(sites, Names::mayBeOneChannel);
+        if (pairs.isEmpty()) {
+            return List.of();
         }
+        return List.of(
+                new Warning(
+                        WarningCode.SYNONYMS,
+                        "The channels " + Listing.some(pairs)
+                                + " never occur at one site. If they are one modality, give them the same name in dataset.json."));
     }
 
     /** The suspicious pairs of names that no set contains both of. */

@@ -16,6 +16,14 @@ public record OrientationEvidence(int images, int overUpsideDown, int overTurned
     /** The threshold lies between the fractions measured on head scans (≥ 0.89 in brain_lgg) and on cells (≤ 0.69). */
     private static final double MIN_SHARE = 0.75;
 
+    static final OrientationEvidence NONE = new OrientationEvidence(0, 0, 0);
+
+    public OrientationEvidence {
+        SiteProfile.requireRange("images", images, 0, OrientationSurvey.MAX_THUMBNAILS);
+        SiteProfile.requireRange("overUpsideDown", overUpsideDown, 0, images);
+        SiteProfile.requireRange("overTurned", overTurned, 0, images);
+    }
+
     /** Returns the strongest augmentation that keeps the orientation realistic. */
     static Augmentation symmetryOf(Collection<OrientationEvidence> sites) {
         int images = sites.stream().mapToInt(OrientationEvidence::images).sum();

@@ -14,7 +14,7 @@ final class OrientationSurvey {
     /** The thumbnail size: large enough to show a head's shape, small enough to hide most microscope vignetting. */
     private static final int SIDE = 16;
 
-    private static final int MAX_THUMBNAILS = 512;
+    static final int MAX_THUMBNAILS = 512;
     private static final Dihedral QUARTER_TURN = new Dihedral(1);
 
     private final List<Thumbnail> images = new ArrayList<>();
@@ -56,7 +56,7 @@ final class OrientationSurvey {
 
     OrientationEvidence found() {
         if (images.stream().map(Thumbnail::patient).distinct().count() < 2) {
-            return new OrientationEvidence(0, 0, 0);
+            return OrientationEvidence.NONE;
         }
         int overUpsideDown = 0;
         int overTurned = 0;

@@ -34,9 +34,8 @@ final class SiteSurvey {
     private final boolean isByIndex;
     private final Map<Integer, String> colours = new TreeMap<>();
     private final LabelSurvey labels = new LabelSurvey();
-    private final OrientationSurvey uprightness = new OrientationSurvey();
     private final TreeMap<String, Integer> sizes = new TreeMap<>();
-    private final ImageSurvey images = new ImageSurvey();
+    private final ImageSurvey images;
     private final DuplicateImages duplicates;
     private final Set<String> remarks = new LinkedHashSet<>();
     private final AnnotationSurvey annotation;
@@ -58,6 +57,7 @@ final class SiteSurvey {
         this.folder = folder;
         this.annotation = new AnnotationSurvey(folder);
         this.unused = new UnusedInputs(folder);
+        this.images = new ImageSurvey(folder);
         this.isByIndex = reading.isByIndex();
         List<String> table = reading.colours();
         for (int i = 0; i < table.size(); i++) {
@@ -81,7 +81,6 @@ final class SiteSurvey {
         turned += image.turned() ? 1 : 0;
         floats += image.floats() ? 1 : 0;
         whiteZero += label.whiteZero() ? 1 : 0;
-        uprightness.add(file.group(), image.thumbnail());
         labels.addAll(label.survey());
         foreground += 1 - (double) label.background() / label.pixels();
         requireFewValues(file);
@@ -114,14 +113,12 @@ final class SiteSurvey {
                 folder,
                 sizes,
                 trainImages,
-                images,
+                images.profile(List.copyOf(labels.values()), annotation.partialCases()),
                 bits,
                 darkest,
                 brightest,
-                List.copyOf(labels.values()),
                 colours,
                 foreground / cases,
-                uprightness.found(),
                 annotation,
                 contentHash,
                 notes(),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,9 @@ public class SamplesTest {
         assertThat(summary.sites()).extracting(site -> site.cases(Split.TRAIN)).containsExactly(39, 40, 28, 40);
         assertThat(summary.sites()).extracting(site -> site.cases(Split.TEST)).containsExactly(9, 10, 10, 10);
         assertThat(summary.sites())
-                .extracting(site -> site.images().channels().size())
+                .extracting(site -> new DataProfile(Map.of(site.name(), site.profile()))
+                        .channels()
+                        .size())
                 .containsExactly(1, 1, 1, 3);
         assertThat(summary.classes().values()).isEqualTo(List.of(0, 255));
     }

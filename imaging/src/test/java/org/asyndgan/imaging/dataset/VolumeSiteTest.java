@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.volume.NiftiWriter;
@@ -124,7 +126,7 @@ class VolumeSiteTest {
 
         String name = isNamed ? "T" + (channel + 1) : "channel" + channel;
         assertThat(load(suggestedChannels()).missingChannels()).containsExactly(name);
-        assertThat(suggested()).containsEntry("generator.siteCode", 0);
+        assertThat(profile().lacksChannels()).isTrue();
         assertThat(inspection().seriousWarnings()).isEmpty();
         assertThat(inspection().all()).anyMatch(line -> line.contains(name + " is constant in 1 of 1"));
     }
@@ -200,7 +202,7 @@ class VolumeSiteTest {
             volume(LABEL).affine(affine).write(site.resolve("labels/p" + i + ".nii"));
         }
 
-        Plane plane = (Plane) suggested().get("image.plane");
+        Plane plane = profile().grid().plane();
         SiteDataset data = load(new DatasetSettings(SIDE, Fit.CROP, 0, List.of(Modality.parse("MR")), 1, plane, false));
 
         assertThat(data.trainSize()).isEqualTo(3 * SLICES);
@@ -214,18 +216,15 @@ class VolumeSiteTest {
         describe(site, LESION, "noNorm");
         TestImages.grey(site.resolve("labels/a.png"), 2, 0, 1);
         TestImages.grey(site.resolve("images/a.png"), 2, 10, 90);
-        assertThat(suggested()).containsEntry("image.channels", List.of("grey:none"));
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("grey:none");
 
         TestImages.grey16(site.resolve("images/a.png"), 4, 10, 10, 1800, 1800);
         TestImages.grey(site.resolve("labels/a.png"), 4, 0, 0, 1, 1);
-        assertThat(suggested()).containsEntry("image.channels", List.of("grey:fixed:0..2000"));
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("grey:fixed:0..2000");
     }
 
     private DatasetSettings suggestedChannels() {
-        return settings(
-                1,
-                ((List<?>) suggested().get("image.channels"))
-                        .stream().map(String::valueOf).toArray(String[]::new));
+        return settings(1, profile().channels().stream().map(Modality::toString).toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -256,7 +255,7 @@ class VolumeSiteTest {
         writeChannels(site, CT, 0, 1);
         describe(site, LESION, "CT", "CT");
 
-        assertThat(suggested()).containsEntry("image.channels", List.of("CT:-160..240", "CT_1:-160..240"));
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("CT:-160..240", "CT_1:-160..240");
     }
 
     @Test
@@ -266,8 +265,9 @@ class VolumeSiteTest {
         describe(root.resolve("a"), LESION, "T1", "T2", "FLAIR");
         describe(root.resolve("b"), LESION, "T1", "T2", "FLAIR");
 
-        assertThat(suggested())
-                .containsEntry("image.channels", List.of("T1:percentile", "T2:percentile", "FLAIR:percentile"));
+        assertThat(profile().channels())
+                .map(Modality::toString)
+                .containsExactly("T1:percentile", "T2:percentile", "FLAIR:percentile");
     }
 
     @Test
@@ -388,9 +388,8 @@ class VolumeSiteTest {
                  "labels": {"0": "background", "1": "PZ"}, "training": [], "test": []}
                 """);
 
-        assertThat(suggested())
-                .containsEntry("image.channels", List.of("T2:percentile", "ADC:fixed:0..900"))
-                .containsEntry("image.classNames", List.of("background", "PZ"));
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("T2:percentile", "ADC:fixed:0..900");
+        assertThat(new TreeMap<>(profile().classes().names()).values()).containsExactly("background", "PZ");
         assertThat(tissue(load(settings(1, "ADC")), 0).get(0)).isCloseTo(1 / 3f, within(1e-4f));
     }
 
@@ -400,9 +399,8 @@ class VolumeSiteTest {
         write(site, "p1", CT);
         volume((x, y, z) -> x / 4 == 1 && y / 4 == 1 ? z : 0).write(site.resolve("labels/p1.nii"));
 
-        assertThat(suggested())
-                .containsEntry("image.labels", List.of(0, 1, 2))
-                .containsEntry("image.regions", List.of("whole=1+2"));
+        assertThat(profile().classes().values()).containsExactly(0, 1, 2);
+        assertThat(profile().regions()).containsExactly(entry("whole", List.of(1, 2)));
         assertThat(inspection().seriousWarnings()).isEmpty();
     }
 
@@ -413,7 +411,8 @@ class VolumeSiteTest {
 
         assertThat(SiteFolder.open(site).classNames())
                 .containsOnly(entry(0, "background"), entry(1, "liver"), entry(2, "spleen"));
-        assertThat(suggested()).containsEntry("image.classNames", List.of("background", "liver", "spleen"));
+        assertThat(new TreeMap<>(profile().classes().names()).values())
+                .containsExactly("background", "liver", "spleen");
         assertThat(labelValues("p1")).containsOnly(0, 2);
         assertThat(inspection().seriousWarnings()).extracting(Warning::code).containsExactly(WarningCode.ABSENT_CLASS);
     }
@@ -467,28 +466,23 @@ class VolumeSiteTest {
     void suggestsTheSettingsOfACtRun() throws IOException {
         write(site, "p1", CT);
 
-        assertThat(suggested())
-                .containsOnly(
-                        entry("image.channels", List.of("CT:-160..240")),
-                        entry("image.labels", List.of(0, 1)),
-                        entry("image.symmetry", Augmentation.MIRROR),
-                        entry("image.spacing", 2.0),
-                        entry("image.sliceSpacing", 3.0),
-                        entry("image.plane", Plane.AXIAL),
-                        entry("image.body", true));
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("CT:-160..240");
+        assertThat(profile().classes().values()).containsExactly(0, 1);
+        assertThat(profile().symmetry()).isEqualTo(Augmentation.MIRROR);
+        assertThat(profile().grid().fieldOfView()).isEqualTo(16);
+        assertThat(profile().grid().sliceSpacing()).isEqualTo(3.0);
+        assertThat(profile().grid().plane()).isEqualTo(Plane.AXIAL);
     }
 
     @Test
     void suggestsTheSettingsOfARunOnPictures() {
         TestImages.site(site, 2);
 
-        assertThat(suggested())
-                .containsOnly(
-                        entry("image.channels", List.of("grey:percentile")),
-                        entry("image.labels", List.of(0, 255)),
-                        entry("image.symmetry", Augmentation.DIHEDRAL),
-                        entry("image.sourceSize", 8),
-                        entry("image.views", 1));
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("grey:percentile");
+        assertThat(profile().classes().values()).containsExactly(0, 255);
+        assertThat(profile().symmetry()).isEqualTo(Augmentation.DIHEDRAL);
+        assertThat(profile().grid().shorterSide()).isEqualTo(8);
+        assertThat(profile().grid().aspect()).isEqualTo(1);
     }
 
     @Test
@@ -498,9 +492,8 @@ class VolumeSiteTest {
         describe(root.resolve("north"), LESION, "T1", "T2");
         write(root.resolve("north"), "p2", phantom(0, 600, 900), MR);
 
-        assertThat(suggested())
-                .containsEntry("image.channels", List.of("T1:percentile", "T2:percentile"))
-                .containsEntry("generator.siteCode", 0);
+        assertThat(profile().channels()).map(Modality::toString).containsExactly("T1:percentile", "T2:percentile");
+        assertThat(profile().lacksChannels()).isTrue();
         assertThat(inspection().seriousWarnings()).isEmpty();
     }
 
@@ -510,7 +503,7 @@ class VolumeSiteTest {
             write(site, "p" + i, CT);
         }
 
-        assertThat(suggested()).containsEntry("image.symmetry", Augmentation.NONE);
+        assertThat(profile().symmetry()).isEqualTo(Augmentation.NONE);
     }
 
     @Test
@@ -632,9 +625,8 @@ class VolumeSiteTest {
                 .toList();
     }
 
-    private Map<String, Object> suggested() {
-        DatasetFolder folder = DatasetFolder.open(root);
-        return DatasetSummary.of(folder).settings(folder, 8);
+    private DataProfile profile() {
+        return DatasetSummary.of(DatasetFolder.open(root)).profile();
     }
 
     private Inspection inspection() {

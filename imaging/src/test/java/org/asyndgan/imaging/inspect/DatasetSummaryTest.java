@@ -79,8 +79,8 @@ class DatasetSummaryTest {
         TestImages.grey(root.resolve("st-mary/images/b.png"), 16, new int[16 * 20]);
         TestImages.grey(root.resolve("st-mary/labels/b.png"), 16, new int[16 * 20]);
 
-        assertThat(summary().images().shorterSide(0)).isEqualTo(4);
-        assertThat(summary().images().shorterSide(0.5)).isEqualTo(8);
+        assertThat(summary().profile().grid().minShorterSide()).isEqualTo(4);
+        assertThat(summary().profile().grid().shorterSide()).isEqualTo(8);
     }
 
     @Test
@@ -91,7 +91,7 @@ class DatasetSummaryTest {
         TestImages.rgb(root.resolve("mercy/images/99.png"), 8, colour);
         TestImages.grey(root.resolve("mercy/labels/99.png"), 8, new int[64]);
 
-        assertThat(Modality.names(summary().images().channels())).isEqualTo(Modality.RGB);
+        assertThat(Modality.names(summary().profile().channels())).isEqualTo(Modality.RGB);
     }
 
     @Test

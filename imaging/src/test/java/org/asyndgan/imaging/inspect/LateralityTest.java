@@ -2,10 +2,14 @@ package org.asyndgan.imaging.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.Test;
 
 class LateralityTest {
@@ -43,11 +47,12 @@ class LateralityTest {
     }
 
     private static Augmentation limit(int patients, Supplier<RawImage> labels) {
-        Laterality laterality = new Laterality();
+        var grid = new CaseFacts.Grid(Plane.NONE, 1, SIDE, SIDE, 1, 1, 1);
+        List<Map<Integer, ClassSums>> sums = new ArrayList<>();
         for (int i = 0; i < patients; i++) {
-            laterality.add("p" + i, Laterality.moments(labels.get(), SIDE));
+            sums.add(ClassSums.ofSlice(grid, labels.get()::at, Map.of()));
         }
-        return laterality.limit();
+        return Laterality.limit(List.of(Laterality.of(sums)), sums.size());
     }
 
     /** One square of 2 x 2 pixels for each of the classes 1 and 2. */

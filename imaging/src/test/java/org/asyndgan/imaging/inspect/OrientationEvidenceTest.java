@@ -50,6 +50,7 @@ class OrientationEvidenceTest {
     void cellsAreTurnedAsWell() {
         assertThat(symmetryOf(60, (y, x) -> 0)).isEqualTo(Augmentation.DIHEDRAL);
         assertThat(DatasetSummary.of(DatasetFolder.open(Path.of("../samples/nuclei")))
+                        .profile()
                         .symmetry())
                 .isEqualTo(Augmentation.DIHEDRAL);
     }

@@ -28,6 +28,7 @@ public final class RunView {
     static final int MAX_SERIES = 4096;
 
     private static final int POINTS = 1024;
+    private static final int MAX_DIFFERENCES = 10;
     private static final int MAX_SCORES = 16;
     private static final long MAX_PREVIEW_BYTES = 96L << 20;
     private static final String SITE = "site/";
@@ -39,6 +40,7 @@ public final class RunView {
     private final WorkerMessages messages = new WorkerMessages();
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
+    private final List<String> differences = new ArrayList<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isPublished;
     private Optional<String> stall = Optional.empty();
@@ -94,6 +96,12 @@ public final class RunView {
             case "stalled" -> stall = Optional.ofNullable(event.texts().get("reason"));
             case "unstalled", "started" -> stall = Optional.empty();
             case "paced" -> bottleneck = event.texts().getOrDefault("reason", "");
+            case "compared" -> differences.clear();
+            case "sitesDiffer" -> {
+                if (differences.size() < MAX_DIFFERENCES) {
+                    differences.add(event.texts().getOrDefault("reason", ""));
+                }
+            }
             case "published" -> isPublished = true;
             default -> {}
         }
@@ -224,7 +232,7 @@ public final class RunView {
         if (!bottleneck.isEmpty() && state(now).equals("training")) {
             alerts.add(bottleneck);
         }
-
+        alerts.addAll(differences);
         return alerts;
     }
 

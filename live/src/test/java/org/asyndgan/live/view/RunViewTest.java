@@ -190,6 +190,15 @@ class RunViewTest {
         }
 
         @Test
+        void asDifferentUntilTheGeneratorComparesTheSitesAgain() {
+            ofGenerator("sitesDiffer", Map.of("reason", "mercy is flipped"));
+            assertThat(view.summary(START).alerts()).containsExactly("mercy is flipped");
+
+            ofGenerator("compared", Map.of());
+            assertThat(view.summary(START).alerts()).isEmpty();
+        }
+
+        @Test
         void asLimitingWhileTheGeneratorSaysSoAndTheRunTrains() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
             ofGenerator("paced", Map.of("reason", "mercy 3.0"));

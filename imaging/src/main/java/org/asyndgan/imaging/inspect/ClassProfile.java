@@ -1,0 +1,106 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The typical appearance of one class at one site. Lengths are in the unit of the site's {@link Grid}.
+ *
+ * @param size the square root of its area in a slice that has it
+ * @param width 4 · area / outline: the side of a square object, or twice the thickness of a line
+ * @param x its centroid from the left, as a fraction of the image
+ * @param y its centroid from the top
+ * @param intensities in [-1, 1] after normalisation, by channel name; empty if they are withheld
+ */
+public record ClassProfile(
+        int patients, Measure size, Measure width, Measure x, Measure y, Map<String, Measure> intensities) {
+
+    // Differences between sites that scanners and populations explain. That of lengths is of their logarithms.
+    private static final double LENGTH_TOLERANCE = 0.15;
+    private static final double POSITION_TOLERANCE = 0.05;
+    private static final double INTENSITY_TOLERANCE = 0.15;
+
+    public ClassProfile {
+        SiteProfile.requireRange("the patients of a class", patients, 1, SiteProfile.MAX_COUNT);
+        SiteProfile.requireLength("size", size.mean());
+        SiteProfile.requireLength("width", width.mean());
+        SiteProfile.requireRange("x", x.mean(), 0, 1);
+        SiteProfile.requireRange("y", y.mean(), 0, 1);
+        intensities.values().forEach(one -> SiteProfile.requireRange("an intensity", one.mean(), -1, 1));
+        intensities = Collections.unmodifiableMap(new TreeMap<>(intensities));
+    }
+
+    /** Returns the profile of each class, given each patient's sums by label value. */
+    public static Map<Integer, ClassProfile> of(Collection<Map<Integer, ClassSums>> patients) {
+        Map<Integer, List<ClassSums>> byClass = new TreeMap<>();
+        for (Map<Integer, ClassSums> patient : patients) {
+            patient.forEach((value, sums) ->
+                    byClass.computeIfAbsent(value, first -> new ArrayList<>()).add(sums));
+        }
+        Map<Integer, ClassProfile> classes = new TreeMap<>();
+        byClass.forEach((value, sums) -> classes.put(value, ofClass(sums)));
+        return classes;
+    }
+
+    private static ClassProfile ofClass(List<ClassSums> patients) {
+        Map<String, Measure> intensities = new TreeMap<>();
+        for (String channel : patients.get(0).intensities().keySet()) {
+            if (patients.stream().allMatch(sums -> sums.intensities().containsKey(channel))) {
+                intensities.put(
+                        channel, Measure.of(patients, sums -> sums.intensities().get(channel) / sums.pixels()));
+            }
+        }
+        return new ClassProfile(
+                patients.size(),
+                Measure.of(patients, sums -> Math.sqrt(sums.area() / sums.slices())),
+                Measure.of(patients, sums -> 4 * sums.area() / sums.outline()),
+                Measure.of(patients, ClassSums::meanX),
+                Measure.of(patients, ClassSums::meanY),
+                intensities);
+    }
+
+    public ClassProfile withIntensities(Map<String, Measure> others) {
+        return new ClassProfile(patients, size, width, x, y, others);
+    }
+
+    ClassProfile at(Measure newX, Measure newY) {
+        return new ClassProfile(patients, size, width, newX, newY, intensities);
+    }
+
+    ClassProfile scaled(double factor) {
+        return new ClassProfile(patients, size.times(factor), width.times(factor), x, y, intensities);
+    }
+
+    /** The sum of the {@linkplain Measure#distance distances} of all measures. */
+    double distance(ClassProfile other) {
+        return sizeDistance(other) + positionDistance(other) + intensityDistance(other);
+    }
+
+    double sizeDistance(ClassProfile other) {
+        return size.relativeDistance(other.size, LENGTH_TOLERANCE)
+                + width.relativeDistance(other.width, LENGTH_TOLERANCE);
+    }
+
+    double positionDistance(ClassProfile other) {
+        return x.distance(other.x, POSITION_TOLERANCE) + y.distance(other.y, POSITION_TOLERANCE);
+    }
+
+    double intensityDistance(ClassProfile other) {
+        double sum = 0;
+        for (String channel : intensities.keySet()) {
+            sum += channelDistance(channel, other, channel);
+        }
+        return sum;
+    }
+
+    /** The distance between two channels; 0 if one is not measured. */
+    double channelDistance(String channel, ClassProfile other, String otherChannel) {
+        Measure own = intensities.get(channel);
+        Measure theirs = other.intensities.get(otherChannel);
+        return own == null || theirs == null ? 0 : own.distance(theirs, INTENSITY_TOLERANCE);
+    }
+}

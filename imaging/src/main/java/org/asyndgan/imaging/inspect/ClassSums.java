@@ -1,0 +1,91 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Sums over the pixels of one class in a slice, a case or a patient.
+ *
+ * @param slices the number of slices that have the class
+ * @param outline the length of its pixels' edges that face another class
+ * @param x the sum of the columns, as fractions of the image's width; {@code y} likewise
+ * @param intensities by channel name
+ */
+public record ClassSums(
+        double pixels, int slices, double area, double outline, double x, double y, Map<String, Double> intensities) {
+
+    /** Adds sums to a total, both by label value. */
+    public static void addAll(Map<Integer, ClassSums> total, Map<Integer, ClassSums> more) {
+        more.forEach((value, sums) -> total.merge(value, sums, ClassSums::plus));
+    }
+
+    private ClassSums plus(ClassSums other) {
+        Map<String, Double> both = new TreeMap<>(intensities);
+        both.keySet().retainAll(other.intensities.keySet());
+        both.replaceAll((channel, sum) -> sum + other.intensities.get(channel));
+        return new ClassSums(
+                pixels + other.pixels,
+                slices + other.slices,
+                area + other.area,
+                outline + other.outline,
+                x + other.x,
+                y + other.y,
+                both);
+    }
+
+    double meanX() {
+        return x / pixels;
+    }
+
+    double meanY() {
+        return y / pixels;
+    }
+
+    /**
+     * Measures one slice.
+     *
+     * @param label the value at each row-major position; 0 is skipped
+     * @param channels the normalised intensity at each position, by channel name
+     */
+    public static Map<Integer, ClassSums> ofSlice(
+            CaseFacts.Grid grid, IntUnaryOperator label, Map<String, IntToDoubleFunction> channels) {
+        Map<Integer, IntStream.Builder> positions = new TreeMap<>();
+        for (int p = 0; p < grid.height() * grid.width(); p++) {
+            int value = label.applyAsInt(p);
+            if (value > 0) {
+                positions.computeIfAbsent(value, first -> IntStream.builder()).add(p);
+            }
+        }
+        Map<Integer, ClassSums> sums = new TreeMap<>();
+        positions.forEach((value, found) -> sums.put(value, of(found.build().toArray(), grid, label, channels)));
+        return sums;
+    }
+
+    private static ClassSums of(
+            int[] positions, CaseFacts.Grid grid, IntUnaryOperator label, Map<String, IntToDoubleFunction> channels) {
+        int value = label.applyAsInt(positions[0]);
+        int width = grid.width();
+        double outline = 0;
+        double x = 0;
+        double y = 0;
+        for (int p : positions) {
+            int row = p / width;
+            int column = p % width;
+            // Each left or upper edge has a right or lower counterpart.
+            outline += column == 0 || label.applyAsInt(p - 1) != value ? 2 * grid.rowSpacing() : 0;
+            outline += row == 0 || label.applyAsInt(p - width) != value ? 2 * grid.columnSpacing() : 0;
+            x += (column + 0.5) / width;
+            y += (row + 0.5) / grid.height();
+        }
+        Map<String, Double> intensities = new TreeMap<>();
+        channels.forEach((name, channel) -> intensities.put(
+                name, Arrays.stream(positions).mapToDouble(channel).sum()));
+        intensities.values().removeIf(sum -> !Double.isFinite(sum));
+        double area = positions.length * grid.rowSpacing() * grid.columnSpacing();
+        return new ClassSums(positions.length, 1, area, outline, x, y, intensities);
+    }
+}

@@ -1,0 +1,177 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.Plane;
+
+/**
+ * The profiles of all sites, and what they have in common: the only source of a run's data settings.
+ *
+ * <p>Nothing depends on the sites' names or order. Where they disagree, the one with the most training cases decides.
+ */
+public final class DataProfile {
+
+    private final Map<String, SiteProfile> sites;
+    private final List<SiteProfile> ranked;
+
+    /** The sites with training cases, or all if there are none. */
+    private final List<SiteProfile> training;
+
+    /** Combines the profiles of one or more sites, by name. */
+    public DataProfile(Map<String, SiteProfile> sites) {
+        this.sites = Collections.unmodifiableMap(new TreeMap<>(sites));
+        this.ranked = sites.values().stream()
+                .sorted(Comparator.comparing(SiteProfile::trainingCases)
+                        .reversed()
+                        .thenComparing(SiteProfile::toString))
+                .toList();
+        this.training = ranked.stream()
+                .filter(site -> site.trainingCases() > 0 || ranked.get(0).trainingCases() == 0)
+                .toList();
+    }
+
+    /** The profiles, sorted by site name. */
+    public Map<String, SiteProfile> sites() {
+        return sites;
+    }
+
+    /**
+     * Checks that the classes and channels fit into one run.
+     *
+     * @param where completes "The labels", such as "under /data"
+     * @throws DatasetException ADG-214 if there is no foreground or too many classes, ADG-210 for too many channels
+     */
+    public void requireWithinLimits(String where) {
+        SortedSet<Integer> values = labelValues();
+        if (values.stream().noneMatch(value -> value > 0)) {
+            throw new DatasetException(
+                    ErrorCode.LABELS_UNUSABLE,
+                    "The labels " + where + " contain only the value 0, the background. At least one"
+                            + " label must contain a foreground value.");
+        }
+        if (values.tailSet(1).size() >= LabelMap.MAX_CLASSES) {
+            throw new DatasetException(
+                    ErrorCode.LABELS_UNUSABLE,
+                    "The labels " + where + " contain " + values.size() + " different values"
+                            + (values.contains(0) ? "" : " besides 0") + ", but each value is a class and the limit is "
+                            + LabelMap.MAX_CLASSES
+                            + ". Use the same values for the same classes at all sites; --label-map can remap a site's"
+                            + " values.");
+        }
+        if (channels().size() > Modality.MAX_CHANNELS) {
+            throw new DatasetException(
+                    ErrorCode.CHANNEL_MISMATCH,
+                    "The sites " + where + " have the channels " + Modality.names(channels()) + ", but the limit is "
+                            + Modality.MAX_CHANNELS + ". Use the same names at all sites.");
+        }
+    }
+
+    /** Fails with ADG-210 if a channel is in Hounsfield units in only some cases, or its ranges suggest two units. */
+    public void requireSameUnits() {
+        List<Modality> all = channels();
+        for (Modality wanted : all) {
+            Predicate<Modality> isOdd = own -> Channels.find(own.name(), all).equals(Optional.of(wanted))
+                    && ((wanted.isCt() && !own.isCt()) || wanted.differsInUnit(own));
+            List<String> odd = sites.keySet().stream()
+                    .filter(name -> sites.get(name).channels().each().anyMatch(isOdd))
+                    .toList();
+            if (!odd.isEmpty()) {
+                String flag = all.stream()
+                        .map(one -> one.equals(wanted) ? one.name() + ":percentile" : one.toString())
+                        .collect(Collectors.joining(","));
+                String cause = wanted.isCt()
+                        ? " is not in Hounsfield units, unlike in the others. They may have an offset such as 1024, or be windowed or z-scored."
+                        : " has far smaller values than in the others, as with SUV and Bq/ml.";
+                throw new DatasetException(
+                        ErrorCode.CHANNEL_MISMATCH,
+                        "In cases of " + SiteComparison.named(odd) + ", channel " + wanted.name() + cause
+                                + " Convert all cases to one unit, or give up the fixed scale with --image-channels "
+                                + flag + ".");
+            }
+        }
+    }
+
+    private SortedSet<Integer> labelValues() {
+        return ranked.stream().flatMap(site -> site.labels().stream()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** All label values that occur at any site, and 0. */
+    public ClassTable classes() {
+        return ClassTable.of(labelValues()).named(classNames());
+    }
+
+    Map<Integer, String> classNames() {
+        Map<Integer, String> names = new TreeMap<>();
+        ranked.forEach(site -> site.classNames().forEach(names::putIfAbsent));
+        return names;
+    }
+
+    /** The label values that occur in each region, by name. */
+    public Map<String, List<Integer>> regions() {
+        Set<Integer> found = labelValues();
+        Map<String, List<Integer>> regions = new LinkedHashMap<>();
+        ranked.forEach(site -> site.regions().forEach(regions::putIfAbsent));
+        regions.replaceAll((name, values) ->
+                values.stream().filter(found::contains).distinct().toList());
+        regions.values().removeIf(List::isEmpty);
+        return regions;
+    }
+
+    /** The channels of all cases, with the normalisation that suits them. */
+    public List<Modality> channels() {
+        return merged().all();
+    }
+
+    /** Whether some cases lack a channel that others have. */
+    public boolean lacksChannels() {
+        return merged().areIncomplete();
+    }
+
+    Channels merged() {
+        return new Channels(
+                ranked.stream().flatMap(site -> site.channelSets().stream()).toList(), grid().plane());
+    }
+
+    /** The planes of all cases, including the held-out ones. */
+    Set<Plane> planes() {
+        return ranked.stream().flatMap(site -> site.planes().stream()).collect(Collectors.toSet());
+    }
+
+    public Grid grid() {
+        return Grid.pooled(training.stream().map(SiteProfile::grid).toList());
+    }
+
+    /** The augmentation that keeps the images' orientation realistic and each class on its side. */
+    public Augmentation symmetry() {
+        Augmentation upright = OrientationEvidence.symmetryOf(
+                training.stream().map(SiteProfile::uprightness).toList());
+        Plane plane = grid().plane();
+        Augmentation anatomical = plane == Plane.NONE
+                ? Augmentation.DIHEDRAL
+                : plane == Plane.SAGITTAL ? Augmentation.NONE : Augmentation.MIRROR;
+        return Collections.min(List.of(upright, anatomical, symmetryLimit()));
+    }
+
+    /** The strongest augmentation that keeps each class on its side. */
+    public Augmentation symmetryLimit() {
+        return Laterality.limit(
+                training.stream().map(SiteProfile::laterality).toList(),
+                training.stream().mapToLong(SiteProfile::patients).sum());
+    }
+}

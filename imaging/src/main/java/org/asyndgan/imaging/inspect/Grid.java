@@ -1,0 +1,114 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import org.asyndgan.imaging.volume.Plane;
+
+/**
+ * The typical geometry of a set of cases. Lengths are in mm for volumes and in pixels for pictures.
+ *
+ * @param planes the number of cases by the plane of their slices
+ * @param pixelSpacing the median side of a pixel
+ * @param sliceSpacing the median distance between slices
+ * @param fieldOfView the side of the square that 90 % of the cases fit into
+ * @param aspect the median ratio of the longer to the shorter side
+ * @param shorterSide the median in pixels, which the last two components enclose
+ */
+public record Grid(
+        Map<Plane, Integer> planes,
+        double pixelSpacing,
+        double sliceSpacing,
+        double fieldOfView,
+        double aspect,
+        int shorterSide,
+        int minShorterSide,
+        int maxShorterSide) {
+
+    /** Pictures whose sizes or sides differ by less than this factor count as alike. */
+    public static final double ALIKE = 1.25;
+
+    /** The share of volumes that fit into a training image whole; the others are cropped at random. */
+    private static final double FITTING_VOLUMES = 0.9;
+
+    public Grid {
+        SiteProfile.requireRange("the number of planes", planes.size(), 1, Plane.values().length);
+        planes.values()
+                .forEach(cases -> SiteProfile.requireRange("the cases of a plane", cases, 1, SiteProfile.MAX_COUNT));
+        planes = Collections.unmodifiableMap(new TreeMap<>(planes));
+        SiteProfile.requireLength("pixelSpacing", pixelSpacing);
+        SiteProfile.requireLength("sliceSpacing", sliceSpacing);
+        SiteProfile.requireLength("fieldOfView", fieldOfView);
+        SiteProfile.requireRange("aspect", aspect, 1, Integer.MAX_VALUE);
+        SiteProfile.requireRange("minShorterSide", minShorterSide, 1, shorterSide);
+        SiteProfile.requireRange("maxShorterSide", maxShorterSide, shorterSide, 65_536);
+    }
+
+    static Grid of(CaseFacts.Grid one) {
+        double high = one.height() * one.rowSpacing();
+        double wide = one.width() * one.columnSpacing();
+        int pixels = Math.min(one.height(), one.width());
+        return new Grid(
+                Map.of(one.plane(), 1),
+                rounded(Math.min(one.rowSpacing(), one.columnSpacing())),
+                rounded(one.sliceSpacing()),
+                rounded(Math.max(high, wide)),
+                rounded(Math.max(high, wide) / Math.min(high, wide)),
+                pixels,
+                pixels,
+                pixels);
+    }
+
+    private static double rounded(double value) {
+        return Math.max(1, Math.round(value * 1e4)) / 1e4;
+    }
+
+    /** Combines the grids of cases or of sites, each weighted by its cases. */
+    static Grid pooled(List<Grid> grids) {
+        Map<Plane, Integer> planes = new TreeMap<>();
+        grids.forEach(grid -> grid.planes.forEach(
+                (plane, cases) -> planes.merge(plane, cases, (a, b) -> Math.min(SiteProfile.MAX_COUNT, a + b))));
+        return new Grid(
+                planes,
+                quantile(grids, Grid::pixelSpacing, 0.5),
+                quantile(grids, Grid::sliceSpacing, 0.5),
+                quantile(grids, Grid::fieldOfView, FITTING_VOLUMES),
+                quantile(grids, Grid::aspect, 0.5),
+                (int) quantile(grids, Grid::shorterSide, 0.5),
+                (int) quantile(grids, Grid::minShorterSide, 0),
+                (int) quantile(grids, Grid::maxShorterSide, 1));
+    }
+
+    private static double quantile(List<Grid> grids, ToDoubleFunction<Grid> measure, double share) {
+        List<Grid> sorted =
+                grids.stream().sorted(Comparator.comparingDouble(measure)).toList();
+        double rank = Math.ceil(share * (grids.stream().mapToDouble(Grid::cases).sum() - 1));
+        int index = 0;
+        while (rank >= sorted.get(index).cases()) {
+            rank -= sorted.get(index++).cases();
+        }
+        return measure.applyAsDouble(sorted.get(index));
+    }
+
+    int cases() {
+        return planes.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** The most common plane; {@link Plane#NONE} if any case is a picture. */
+    public Plane plane() {
+        return hasVolumes() ? Collections.max(planes.keySet(), Comparator.comparing(planes::get)) : Plane.NONE;
+    }
+
+    /** Whether all cases are volumes. */
+    public boolean hasVolumes() {
+        return !planes.containsKey(Plane.NONE);
+    }
+
+    /** Formats a length with its unit. */
+    String format(double length) {
+        return Measure.format(length) + (hasVolumes() ? " mm" : " px");
+    }
+}

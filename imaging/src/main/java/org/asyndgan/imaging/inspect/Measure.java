@@ -1,0 +1,60 @@
+package org.asyndgan.imaging.inspect;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** The mean of a quantity over patients, and its standard deviation between them. */
+public record Measure(double mean, double deviation) {
+
+    private static final MathContext DIGITS = new MathContext(2);
+
+    public Measure {
+        SiteProfile.requireRange("a mean", mean, -1, Long.MAX_VALUE);
+        SiteProfile.requireRange("a deviation", deviation, 0, Long.MAX_VALUE);
+    }
+
+    /** Measures at least one patient, to two significant digits. */
+    static <T> Measure of(List<T> patients, ToDoubleFunction<T> quantity) {
+        double[] values = patients.stream().mapToDouble(quantity).toArray();
+        double mean = Arrays.stream(values).average().orElseThrow();
+        double squares = Arrays.stream(values)
+                .map(value -> (value - mean) * (value - mean))
+                .sum();
+        return new Measure(rounded(mean), rounded(Math.sqrt(squares / Math.max(1, values.length - 1))));
+    }
+
+    private static double rounded(double value) {
+        return BigDecimal.valueOf(Math.rint(value * 1e9) / 1e9).round(DIGITS).doubleValue();
+    }
+
+    static String format(double value) {
+        return BigDecimal.valueOf(value)
+                .round(new MathContext(3))
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+
+    /** The squared difference of the means, in units of both variances and the square of a difference that is normal. */
+    double distance(Measure other, double tolerance) {
+        double variance = deviation * deviation + other.deviation * other.deviation;
+        return (mean - other.mean) * (mean - other.mean) / (variance + tolerance * tolerance);
+    }
+
+    /** The {@link #distance} of the logarithms, to first order. */
+    double relativeDistance(Measure other, double tolerance) {
+        double variance = Math.pow(deviation / mean, 2) + Math.pow(other.deviation / other.mean, 2);
+        return Math.pow(Math.log(mean) - Math.log(other.mean), 2) / (variance + tolerance * tolerance);
+    }
+
+    Measure times(double factor) {
+        return new Measure(mean * factor, deviation * factor);
+    }
+
+    /** A position from the opposite edge. */
+    Measure mirrored() {
+        return new Measure(1 - mean, deviation);
+    }
+}

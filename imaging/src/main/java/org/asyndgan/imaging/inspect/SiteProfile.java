@@ -1,0 +1,184 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.Plane;
+
+/**
+ * The aggregates of one site's data, from which a run is planned and sites are compared. It names no file or patient.
+ *
+ * <p>Channels, planes and label values cover all cases, because the run must be able to read them. All measurements are of the
+ * training cases; a site without any is measured on its other cases. A profile may come from another party, so the
+ * constructors throw {@link IllegalArgumentException} for values out of range.
+ *
+ * @param partialCases the training cases with classes that are declared as unlabelled
+ * @param labels the label values that occur, ascending
+ * @param unlabelled the label values that are declared as unlabelled
+ * @param classNames by label value
+ * @param regions unions of label values, by name
+ * @param channelSets the distinct combinations of channels that cases have
+ * @param classes by label value, without the background
+ */
+public record SiteProfile(
+        int trainingCases,
+        int partialCases,
+        int patients,
+        List<Integer> labels,
+        List<Integer> unlabelled,
+        Map<Integer, String> classNames,
+        Map<String, List<Integer>> regions,
+        List<ChannelSet> channelSets,
+        List<Plane> planes,
+        Grid grid,
+        OrientationEvidence uprightness,
+        Laterality laterality,
+        Map<Integer, ClassProfile> classes) {
+
+    /** The number of patients that must contribute to a statistic before it may leave a site. */
+    public static final int MIN_PATIENTS = 5;
+
+    static final int MAX_COUNT = 10_000_000;
+    private static final int MAX_NAME = 60;
+
+    public SiteProfile {
+        requireRange("trainingCases", trainingCases, 0, MAX_COUNT);
+        requireRange("partialCases", partialCases, 0, trainingCases);
+        requireRange("patients", patients, 1, MAX_COUNT);
+        requireRange("the number of labels", labels.size(), 0, LabelMap.MAX_CLASSES);
+        labels.forEach(value -> requireRange("a label value", value, 0, 65_535));
+        requireRange("the number of channelSets", channelSets.size(), 1, 256);
+        if (!labels.containsAll(classes.keySet()) || classes.containsKey(0)) {
+            throw new IllegalArgumentException("classes must be among the labels above 0");
+        }
+        // Bounded ratios keep all later arithmetic in range.
+        for (ClassProfile one : classes.values()) {
+            for (Measure length : List.of(one.size(), one.width())) {
+                requireRange(
+                        "a class's length in pixels",
+                        (length.mean() + length.deviation()) / grid.pixelSpacing(),
+                        0,
+                        Integer.MAX_VALUE);
+                requireRange(
+                        "a pixel in lengths of a class", grid.pixelSpacing() / length.mean(), 0, Integer.MAX_VALUE);
+            }
+        }
+        labels = List.copyOf(new TreeSet<>(labels));
+        unlabelled = List.copyOf(new TreeSet<>(unlabelled));
+        Map<Integer, String> names = new TreeMap<>(classNames);
+        names.replaceAll((value, name) -> validName(name));
+        classNames = Collections.unmodifiableMap(names);
+        Map<String, List<Integer>> unions = new LinkedHashMap<>();
+        regions.forEach((name, values) -> unions.putIfAbsent(validName(name), List.copyOf(values)));
+        regions = Collections.unmodifiableMap(unions);
+        planes = List.copyOf(new TreeSet<>(planes));
+        channelSets = List.copyOf(channelSets);
+        classes = Collections.unmodifiableMap(new TreeMap<>(classes));
+    }
+
+    /**
+     * Returns the profile that may leave the site: without statistics of fewer than {@link #MIN_PATIENTS} patients.
+     *
+     * @param withholdsStatistics whether to omit all that is measured on intensities, too
+     */
+    public SiteProfile shareable(boolean withholdsStatistics) {
+        Map<Integer, ClassProfile> common = new TreeMap<>(classes);
+        common.values().removeIf(one -> one.patients() < MIN_PATIENTS);
+        if (withholdsStatistics) {
+            common.replaceAll((value, one) -> one.withIntensities(Map.of()));
+        }
+        var upright = withholdsStatistics || patients < MIN_PATIENTS ? OrientationEvidence.NONE : uprightness;
+        return new SiteProfile(
+                trainingCases,
+                partialCases,
+                patients,
+                labels,
+                unlabelled,
+                classNames,
+                regions,
+                channelSets,
+                planes,
+                grid,
+                upright,
+                laterality.shareable(),
+                common);
+    }
+
+    /** The channels of all cases. */
+    Channels channels() {
+        return new Channels(channelSets, grid.plane());
+    }
+
+    /** Returns a mutable copy of the classes, with their intensities under the names of these channels. */
+    Map<Integer, ClassProfile> classesIn(List<Modality> channels) {
+        Map<Integer, ClassProfile> copy = new TreeMap<>(classes);
+        copy.replaceAll((value, one) -> {
+            Map<String, Measure> renamed = new TreeMap<>();
+            one.intensities().forEach((name, intensity) -> Channels.find(name, channels)
+                    .ifPresent(channel -> renamed.put(channel.name(), intensity)));
+            return one.withIntensities(renamed);
+        });
+        return copy;
+    }
+
+    private static String validName(String name) {
+        String valid = name.replaceAll("[\\p{C}\\v=,]", " ").strip();
+        return valid.isEmpty() ? "unnamed" : valid.substring(0, Math.min(valid.length(), MAX_NAME));
+    }
+
+    static void requireRange(String what, double value, long min, long max) {
+        if (!(value >= (double) min && value <= (double) max)) {
+            throw new IllegalArgumentException(what + " must be " + min + " to " + max);
+        }
+    }
+
+    static void requireLength(String what, double value) {
+        if (!(value > 0 && Double.isFinite(value))) {
+            throw new IllegalArgumentException(what + " must be a length above 0");
+        }
+    }
+
+    /**
+     * The channels of some cases.
+     *
+     * @param channels a {@link Modality} for each channel number
+     * @param trained whether one of the cases is for training
+     */
+    public record ChannelSet(Map<Integer, String> channels, boolean trained) {
+
+        public ChannelSet {
+            requireRange("the number of channels", channels.size(), 1, 256);
+            channels.values().forEach(Modality::parse);
+            channels = Collections.unmodifiableMap(new TreeMap<>(channels));
+        }
+
+        /** Equal for cases that differ only in the ranges of their values. */
+        String kind() {
+            return channels.keySet() + " "
+                    + modalities().stream()
+                            .map(one -> one.name() + ":" + one.normalization())
+                            .toList();
+        }
+
+        /** Widens the ranges to hold another set of this kind. Only training cases count, if there are any. */
+        ChannelSet merged(ChannelSet other) {
+            if (trained != other.trained) {
+                return trained ? this : other;
+            }
+            Map<Integer, String> both = new TreeMap<>(channels);
+            both.replaceAll((number, text) -> Modality.parse(text)
+                    .merged(Modality.parse(other.channels.get(number)))
+                    .toString());
+            return new ChannelSet(both, trained);
+        }
+
+        List<Modality> modalities() {
+            return channels.values().stream().map(Modality::parse).toList();
+        }
+    }
+}
