@@ -25,6 +25,7 @@ import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.AnnotationSurvey;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
@@ -134,6 +135,11 @@ public final class EvaluateCommand implements Runnable {
         }
         DatasetSummary summary = DatasetSummary.of(own, run.image().plane());
         screen.show(Inspection.of(own, summary).plus(NameCheck.ofChannels(own, run.dataset())), warnings.accepted());
+        if (!summary.classes().values().containsAll(run.image().labels())) {
+            own.sites()
+                    .forEach(site -> AnnotationSurvey.requireDeclared(
+                            site, run.classTable(), run.image().plane(), warnings.accepted()));
+        }
         return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
     }
 

@@ -12,7 +12,7 @@ public final class LabelOptions {
             paramLabel = "RULE",
             split = ",",
             description =
-                    "Maps label values, such as 255=1 or 1-65535=1 (a range); SITE:255=1 for one site. What is not annotated: 3=ignore (pixels), empty=ignore (slices), 2=unlabelled (a class).")
+                    "Maps label values, such as 255=1 or 1-65535=1 (a range); SITE:255=1 for one site. What is not annotated: 3=ignore (pixels), gaps=ignore (slices), 2=unlabelled (a class).")
     List<String> rules = List.of();
 
     public LabelMapping mapping() {

@@ -1,6 +1,7 @@
 package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -23,6 +25,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -32,12 +35,14 @@ import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.inspect.AnnotationSurvey;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.metric.SegmentationScorer;
@@ -136,7 +141,7 @@ class PartialLabelsTest {
         write("a", ORGANS, (patient, x, z, organ) -> x % 2 == 0 ? organ : 0);
 
         assertThat(open("")).extracting(Warning::code).containsExactly(WarningCode.SPARSE_SLICES);
-        assertThat(open("empty=ignore")).extracting(Warning::code).doesNotContain(WarningCode.SPARSE_SLICES);
+        assertThat(open("gaps=ignore")).extracting(Warning::code).doesNotContain(WarningCode.SPARSE_SLICES);
     }
 
     @ParameterizedTest
@@ -183,6 +188,52 @@ class PartialLabelsTest {
 
         assertThat(scorer.score().dice()).isEqualTo(1);
         assertThat(scorer.score().classes().get("spleen").dice()).isNaN();
+    }
+
+    @Test
+    void declaringGapsLeavesCompleteVolumesWhole() throws IOException {
+        write("a", ORGANS, (patient, x, z, organ) -> (patient < 2 ? z % 4 == 0 : z < 5) ? organ : 0);
+
+        followAdvice(WarningCode.SPARSE_SLICES);
+        assertThat(site(0).masks().images()).isEqualTo(2 * 4 + 4 * DEPTH);
+        open("empty=ignore");
+        assertThat(site(0).masks().images()).isEqualTo(2 * 4 + 4 * 5);
+    }
+
+    @Test
+    void aSiteOnItsOwnIsCheckedAgainstTheClassesOfTheRun() throws IOException {
+        write("b", "\"liver\": 1", LIVER_ONLY);
+        assertThat(open("")).isEmpty();
+
+        assertThatThrownBy(() -> AnnotationSurvey.requireDeclared(
+                        folder.sites().get(0), new ClassTable(List.of(0, LIVER, SPLEEN)), Plane.NONE, Set.of()))
+                .hasMessageContaining("b:2=unlabelled");
+    }
+
+    @Test
+    void noiseInUnknownPixelsDoesNotHideACopy() throws IOException {
+        write("a", ORGANS, ALL);
+        write("b", ORGANS, LIVER_ONLY);
+        open("2=unlabelled");
+        SharedMasks masks = site(1).masks();
+        var use = new MaskUse(masks.ids().get(0), 0);
+        TrainingSample real = masks.sample(use);
+        CopyCheck check =
+                CopyCheck.of(CopyCheck.Mode.PAUSE, run, masks, List.of()).orElseThrow();
+        var random = new SplittableRandom(1);
+
+        for (boolean isCopy : List.of(false, true)) {
+            FloatTensor image = FloatTensor.generate(
+                    p -> isCopy && !real.unlabelled().isUnknown(p)
+                            ? real.image().at(p)
+                            : random.nextFloat(),
+                    1,
+                    1,
+                    SIDE,
+                    SIDE);
+            var batch = new SyntheticBatch(new BatchId(masks.site(), 0), GeneratorVersion.INITIAL, List.of(use), image);
+            assertThat(check.check(batch).isPresent()).isEqualTo(isCopy);
+        }
     }
 
     private LoadedCase firstCase() {

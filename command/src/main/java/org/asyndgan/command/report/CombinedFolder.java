@@ -28,6 +28,7 @@ import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.inspect.AnnotationSurvey;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.volume.Slices;
@@ -71,6 +72,9 @@ public final class CombinedFolder {
         if (!accepted.contains(WarningCode.CLASS_NAMES)) {
             synthetic.requireSameClasses(own);
         }
+        own.sites()
+                .forEach(site -> AnnotationSurvey.requireDeclared(
+                        site, run.classTable(), run.image().plane(), accepted));
         SyntheticFolder target = new SyntheticFolder(out);
         try {
             target.requireEmpty();

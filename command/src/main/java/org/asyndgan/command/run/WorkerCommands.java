@@ -82,7 +82,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
 
     private List<String> segmenter(LocalData data) {
         List<String> flags = labelMap();
-        flags.add("--score-only");
+        flags.addAll(List.of("--score-only", "--accept=all"));
         flags.add(data.folder().sites().stream()
                 .filter(site -> !site.cases(Split.TEST).isEmpty())
                 .map(site -> folder.data().resolve(site.name()).toString())

@@ -39,15 +39,20 @@ public record AuditedSite(
 
     /** Returns the first held-out samples, cut to patches and quantised to 8 bits like the members. */
     List<TrainingSample> heldOut() {
-        return new LazyList<>(
-                Math.min(MAX_SAMPLES, heldOutImages.size()),
-                i -> heldOutImages.get(i).cropped(heldOutMask(i).patch()).inEightBits());
+        return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> masks.asTrainedOn(heldOutImages.get(i))
+                .cropped(heldOutMask(i).patch())
+                .inEightBits());
     }
 
     private SharedMask heldOutMask(int index) {
-        LabelMap labels = heldOutImages.get(index).labels();
+        TrainingSample sample = masks.asTrainedOn(heldOutImages.get(index));
+        LabelMap labels = sample.labels();
         return new SharedMask(
-                masks.site(), "held-out", labels, SharedMasks.patchOf(run, labels, new Seed(index)), Optional.empty());
+                masks.site(),
+                "held-out",
+                labels,
+                masks.annotatedPatch(labels, sample.unlabelled(), new Seed(index)),
+                Optional.empty());
     }
 
     /** The whole mask of each shared or held-out patch. */

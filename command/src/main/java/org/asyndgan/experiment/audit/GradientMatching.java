@@ -8,7 +8,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Adam;
@@ -114,9 +113,6 @@ final class GradientMatching {
     }
 
     private DiscriminatorInput input(FloatTensor image) {
-        return DiscriminatorInput.real(
-                run,
-                List.of(new TrainingSample(
-                        EightBit.rounded(image), target.sample().labels())));
+        return DiscriminatorInput.real(run, List.of(target.sample().withImage(EightBit.rounded(image))));
     }
 }

@@ -1,9 +1,11 @@
 package org.asyndgan.core.generator;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.painting.ClassStatistics;
@@ -45,7 +47,9 @@ final class CompleteMasks {
     }
 
     private boolean hasEnough() {
-        return complete >= ClassStatistics.MIN_PATIENTS;
+        return complete
+                >= (long) ClassStatistics.MIN_PATIENTS
+                        * (run.asksForVolumes() ? 1 : run.image().views());
     }
 
     /** Says what follows from partial labels, if there are any. */
@@ -68,11 +72,33 @@ final class CompleteMasks {
             BitSet supplied = (BitSet) missing.clone();
             supplied.andNot(incomplete.get(donors[i]));
             if (!supplied.isEmpty()) {
-                mask = withClasses(mask, all.get(donors[i]).mask(), supplied);
+                CaseMask donor = all.get(donors[i]).mask();
+                supplied.or(enclosing(donor, supplied));
+                mask = withClasses(mask, donor, supplied);
                 missing.andNot(supplied);
             }
         }
         return mask;
+    }
+
+    /** The labels that surround most of one of these classes. A tumour can only be taken together with its organ. */
+    private BitSet enclosing(CaseMask donor, BitSet classes) {
+        long[][] contacts = new long[run.classes()][run.classes()];
+        for (int z = 0; z < donor.depth(); z++) {
+            LabelMap slice = donor.slice(z);
+            for (int p = 1; p < slice.size(); p++) {
+                if (slice.at(p) != slice.at(p - 1)) {
+                    contacts[slice.at(p)][slice.at(p - 1)]++;
+                    contacts[slice.at(p - 1)][slice.at(p)]++;
+                }
+            }
+        }
+        BitSet enclosing = new BitSet();
+        classes.stream().forEach(k -> IntStream.range(run.image().body() ? BodyMask.BODY + 1 : 1, run.classes())
+                .filter(other ->
+                        2 * contacts[k][other] > Arrays.stream(contacts[k]).sum())
+                .forEach(enclosing::set));
+        return enclosing;
     }
 
     /** Replaces some classes by the donor's, wherever the mask has no other label. */

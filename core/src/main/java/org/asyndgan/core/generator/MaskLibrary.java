@@ -257,6 +257,9 @@ public final class MaskLibrary {
         for (Map<Integer, Integer> byIndex : slotsByVolume.values()) {
             List<Integer> slots = Resize.withoutGaps(byIndex);
             double spacing = header(slots.get(0)).slice().orElseThrow().spacing();
+            // Gaps count towards the limit on stretching, or a hostile site could multiply both.
+            spacing =
+                    Math.min(spacing, Resize.MAX_STRETCH * run.image().sliceSpacing() * byIndex.size() / slots.size());
             volumes.addAll(CentralGenerator.partition(
                     Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
         }

@@ -1,6 +1,7 @@
 package org.asyndgan.core.site;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.Unlabelled;
 
 /**
  * Detects synthetic images that copy one of the site's real training images.
@@ -130,7 +132,7 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                FloatTensor patch = masks.sample(new MaskUse(id, 0)).image();
+                FloatTensor patch = known(masks.sample(new MaskUse(id, 0)));
                 for (int channel = 0; channel < channelCount; channel++) {
                     GreyGrid grid = grid(patch, channel);
                     if (grid.content() >= MIN_CONTENT) {
@@ -178,7 +180,7 @@ public final class CopyCheck {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
-        GreyGrid grid = grid(masks.sample(new MaskUse(view.mask(), 0)).image(), view.channel());
+        GreyGrid grid = grid(known(masks.sample(new MaskUse(view.mask(), 0))), view.channel());
         return matches(grid, others, view.mask()).stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
@@ -205,9 +207,10 @@ public final class CopyCheck {
 
     private Optional<Alarm> compare(SyntheticBatch batch) {
         List<Alarm> raised = new ArrayList<>();
+        List<TrainingSample> samples = masks.samplesOf(batch);
         for (int row = 0; row < batch.size(); row++) {
             String mask = batch.masks().get(row).mask();
-            FloatTensor image = masks.blanked(batch.images().row(row), -1);
+            FloatTensor image = known(samples.get(row));
             for (Channel channel : channels) {
                 for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
                     if (match.correlation() > closest) {
@@ -258,7 +261,7 @@ public final class CopyCheck {
     public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) {
         int[] covered = new int[run.isRgb() ? 1 : run.channels()];
         for (String id : masks.ids()) {
-            FloatTensor image = masks.sample(new MaskUse(id, 0)).image();
+            FloatTensor image = known(masks.sample(new MaskUse(id, 0)));
             for (int channel = 0; channel < covered.length; channel++) {
                 GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
                 covered[channel] += grid.content() >= MIN_CONTENT ? 1 : 0;
@@ -350,8 +353,28 @@ public final class CopyCheck {
         }
         return details.computeIfAbsent(view, key -> {
             TrainingSample real = masks.sample(new MaskUse(key.mask(), 0));
-            return new ImageDetail(grid(real.image(), key.channel()), real.labels());
+            return new ImageDetail(grid(known(real), key.channel()), real.labels());
         });
+    }
+
+    /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
+    private static FloatTensor known(TrainingSample sample) {
+        Unlabelled open = sample.unlabelled();
+        if (open.pixelsOrNull() == null) {
+            return sample.image();
+        }
+        int plane = sample.labels().size();
+        double[] means = new double[sample.image().dim(0)];
+        Arrays.setAll(means, c -> IntStream.range(0, plane)
+                .filter(p -> !open.isUnknown(p))
+                .mapToDouble(p -> sample.image().at(c * plane + p))
+                .average()
+                .orElse(0));
+        return FloatTensor.generate(
+                i -> open.isUnknown(i % plane)
+                        ? (float) means[i / plane]
+                        : sample.image().at(i),
+                sample.image().shape());
     }
 
     private GreyGrid grid(FloatTensor image, int channel) {

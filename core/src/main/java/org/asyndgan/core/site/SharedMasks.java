@@ -60,6 +60,7 @@ public final class SharedMasks {
     private static final double MAX_UNKNOWN = 0.1;
 
     private final RunSettings run;
+    private final boolean usesMixedBackground;
     private final SiteId site;
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
@@ -77,6 +78,10 @@ public final class SharedMasks {
     public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, RunSettings run, Seed seed) {
         int viewsPerCase = run.image().views();
         this.run = run;
+        // Otherwise the centre could subtract the statistics of two runs, with and without the partly labelled
+        // patients.
+        this.usesMixedBackground =
+                run.image().mixedBackground() && dataset.patientsWithAllClasses() < ClassStatistics.MIN_PATIENTS;
         this.site = site;
         this.dataset = dataset;
         this.statistics = ClassStatistics.NONE;
@@ -100,6 +105,7 @@ public final class SharedMasks {
 
     private SharedMasks(SharedMasks masks, SiteDataset dataset, ClassStatistics statistics) {
         this.run = masks.run;
+        this.usesMixedBackground = masks.usesMixedBackground;
         this.site = masks.site;
         this.dataset = dataset;
         this.views.putAll(masks.views);
@@ -112,16 +118,21 @@ public final class SharedMasks {
         return new Crop(0, 0, run.image().size());
     }
 
+    /** Marks all pixels of a real sample as unknown that the GAN must not learn from. */
+    public TrainingSample asTrainedOn(TrainingSample sample) {
+        return new TrainingSample(sample.image(), sample.labels(), unknownToGan(sample.unlabelled(), sample.labels()));
+    }
+
     /** A pixel that may show an unlabelled class would teach the generator to paint that class without its label. */
     private Unlabelled unknownToGan(Unlabelled unlabelled, LabelMap mask) {
-        if (run.image().mixedBackground() || unlabelled.hosts().isEmpty()) {
+        if (usesMixedBackground || unlabelled.hosts().isEmpty()) {
             return unlabelled;
         }
         return unlabelled.withHostsUnknown(run.image().body() ? BodyMask.removed(mask) : mask);
     }
 
     /** Replaces a patch that is mostly unknown by one around an annotated pixel. */
-    private Crop annotatedPatch(LabelMap mask, Unlabelled unlabelled, Seed seed) {
+    public Crop annotatedPatch(LabelMap mask, Unlabelled unlabelled, Seed seed) {
         Crop patch = patchOf(run, mask, seed);
         if (2 * unlabelled.transformed(patch::of).unknownPixels() <= patch.side() * patch.side()) {
             return patch;
@@ -345,9 +356,7 @@ public final class SharedMasks {
         View view = views.get(use.mask());
         TrainingSample sample = dataset.sample(view.caseIndex(), view.seed(), view.patch());
         Dihedral symmetry = new Dihedral(use.flip());
-        return new TrainingSample(sample.image(), sample.labels(), unknownToGan(sample.unlabelled(), sample.labels()))
-                .transformed(symmetry::of, symmetry::of)
-                .inEightBits();
+        return asTrainedOn(sample).transformed(symmetry::of, symmetry::of).inEightBits();
     }
 
     private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}

@@ -216,6 +216,9 @@ final class DryRun {
                 body(properties, images) + sliceOrder(properties, run)
                         + statistics(properties, run, manifest.statistics())
                         + "It would also publish these counts of masks and images, and its state."
+                        + (images.dataset().hasPartialLabels()
+                                ? " Its masks tell which classes and slices are not annotated, and its gradients, which are zero there, the outline of ignored regions."
+                                : "")
                         + (images.dataset().missingChannels().isEmpty()
                                 ? ""
                                 : " Its gradients are zero in the channels that it lacks, which reveals them: "

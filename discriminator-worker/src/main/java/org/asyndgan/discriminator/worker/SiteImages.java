@@ -137,7 +137,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
                     "The site lacks the channels " + dataset.missingChannels() + ", so nothing would train them in its"
                             + " own style. Use a run with --generator-site-code 0, in which all sites share one style.");
         }
-        if (dataset.lacksClasses() && run.generator().siteCode() > 0) {
+        if (dataset.patientsWithAllClasses() == 0 && run.generator().siteCode() > 0) {
             throw new CodedException(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
                     "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with --generator-site-code 0.");

@@ -29,7 +29,7 @@ public record SiteProperties(
         @Flag(
                         label = "RULE",
                         value =
-                                "Maps this site's label values to the run's, such as 255=1 or 1-65535=1 (a range). What is not annotated: 3=ignore (pixels), empty=ignore (slices), 2=unlabelled (a class).")
+                                "Maps this site's label values to the run's, such as 255=1 or 1-65535=1 (a range). What is not annotated: 3=ignore (pixels), gaps=ignore (slices), 2=unlabelled (a class).")
                 @Nullable
                 List<String> labelMap,
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,

@@ -29,14 +29,17 @@ record DrawnSlices(BitSet drawn, int stride, int length) {
     }
 
     /** Returns the positions in the slices that were skipped, along the axis on which the annotator seems to have worked. */
-    static BitSet skipped(RawImage label, int slices) {
+    static BitSet skipped(RawImage label, int slices, PartialLabels.Kind kind) {
         List<DrawnSlices> axes = axes(label, slices);
         IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> axes.forEach(axis -> axis.add(p)));
         DrawnSlices axis = axes.stream()
                 .filter(one -> one.hasPattern(new BitSet()))
                 .findFirst()
                 .orElse(axes.get(0));
-        BitSet skipped = axis.skipped();
+        if (kind == PartialLabels.Kind.GAPS && (axis.drawn.isEmpty() || !axis.areIsolated(new BitSet()))) {
+            return new BitSet();
+        }
+        BitSet skipped = axis.skipped(kind);
         BitSet positions = new BitSet(label.size());
         IntStream.range(0, label.size())
                 .filter(p -> skipped.get(axis.sliceOf(p)))
@@ -45,14 +48,14 @@ record DrawnSlices(BitSet drawn, int stride, int length) {
     }
 
     /** If every nth slice is drawn, the structures end less than n slices beyond the last. Otherwise any empty slice may have them. */
-    private BitSet skipped() {
+    private BitSet skipped(PartialLabels.Kind kind) {
         int[] numbers = drawn.stream().toArray();
         int[] steps = IntStream.range(1, numbers.length)
                 .map(i -> numbers[i] - numbers[i - 1])
                 .distinct()
                 .toArray();
         BitSet skipped = new BitSet();
-        if (numbers.length >= MIN_PATTERN && steps.length == 1 && steps[0] > 1) {
+        if (kind == PartialLabels.Kind.GAPS && numbers.length >= MIN_PATTERN && steps.length == 1 && steps[0] > 1) {
             skipped.set(Math.max(0, numbers[0] - steps[0] + 1), numbers[numbers.length - 1] + steps[0]);
         } else {
             skipped.set(0, length);

@@ -39,7 +39,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
 
     /**
      * Parses rules such as {@code 255=1}, {@code mercy:255=1} for one site, or {@code 1-65535=1} for a range.
-     * {@code 3=ignore}, {@code empty=ignore} and {@code 2=unlabelled} declare pixels, slices and classes as not annotated.
+     * {@code 3=ignore}, {@code gaps=ignore} and {@code 2=unlabelled} declare pixels, slices and classes as not annotated.
      *
      * @throws IllegalArgumentException if a rule is malformed
      */
@@ -56,7 +56,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
             if (!parts.matches()) {
                 throw new IllegalArgumentException(
                         "\"" + text + "\" is not a valid --label-map rule; use VALUE=CLASS,"
-                                + " such as 255=1, FROM-TO=CLASS for a range, VALUE=ignore, empty=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
+                                + " such as 255=1, FROM-TO=CLASS for a range, VALUE=ignore, gaps=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
             }
             int from = Integer.parseInt(parts.group(2));
             rules.add(new Rule(
@@ -77,7 +77,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
                         .toList(),
                 partial.stream()
                         .filter(rule -> rule.site().isEmpty() || rule.site().equals(site))
-                        .map(rule -> new PartialLabels("", rule.value(), rule.host()))
+                        .map(rule -> new PartialLabels("", rule.kind(), rule.value(), rule.host()))
                         .toList());
     }
 
@@ -92,6 +92,10 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
                 partial);
     }
 
+    boolean declaresPartialLabels() {
+        return !partial.isEmpty() || rules.stream().anyMatch(rule -> rule.becomes() == IGNORED);
+    }
+
     /** Whether a value in a label file marks pixels that are not annotated. */
     boolean ignores(int value) {
         return target(value) == IGNORED;
@@ -99,8 +103,12 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
 
     /** The positions that are not annotated in a label [slices · H, W] with its original values. */
     BitSet ignored(RawImage label, int slices) {
-        boolean skipsEmpty = partial.stream().anyMatch(rule -> rule.value() == 0);
-        BitSet ignored = skipsEmpty ? DrawnSlices.skipped(apply(label), slices) : new BitSet();
+        BitSet ignored = new BitSet();
+        for (PartialLabels rule : partial) {
+            if (rule.kind() != PartialLabels.Kind.CLASS) {
+                ignored.or(DrawnSlices.skipped(apply(label), slices, rule.kind()));
+            }
+        }
         if (rules.stream().anyMatch(rule -> rule.becomes() == IGNORED)) {
             IntStream.range(0, label.size()).filter(p -> ignores(label.at(p))).forEach(ignored::set);
         }

@@ -35,6 +35,11 @@ public final class MaskFolder {
         if (files.isEmpty()) {
             throw misfit(folder, "contains no masks. Add label files as " + ScanFiles.FORMATS);
         }
+        if (mapping.declaresPartialLabels()) {
+            throw misfit(
+                    folder,
+                    "must have complete masks, because the images show exactly what they label. Remove ignore and unlabelled from --label-map");
+        }
         this.mapping = mapping;
         this.pictures = LabelReader.of(files, mapping);
     }

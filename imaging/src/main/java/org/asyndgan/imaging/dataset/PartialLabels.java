@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,21 +10,24 @@ import java.util.regex.Pattern;
  * A declaration of what was not annotated, as a rule of a {@link LabelMapping}.
  *
  * @param site the site that it applies to; empty for all sites
- * @param value a mapped label value that is not annotated in the cases that lack it; 0 declares empty slices as not annotated
- * @param host the label value that its pixels have in those cases
+ * @param value for {@link Kind#CLASS}, its mapped label value
+ * @param host the label value that the pixels of that class have instead
  */
-public record PartialLabels(String site, int value, int host) {
+public record PartialLabels(String site, Kind kind, int value, int host) {
 
     private static final Pattern RULE =
-            Pattern.compile("(?:([^:=]+):)?(?:empty=ignore|([1-9]\\d{0,4})=unlabell?ed(?:-in-(\\d{1,5}))?)");
+            Pattern.compile("(?:([^:=]+):)?(?:(gaps|empty)=ignore|([1-9]\\d{0,4})=unlabell?ed(?:-in-(\\d{1,5}))?)");
 
     static Optional<PartialLabels> parse(String text) {
         Matcher parts = RULE.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }
+        Kind kind = parts.group(2) == null
+                ? Kind.CLASS
+                : Kind.valueOf(parts.group(2).toUpperCase(Locale.ROOT));
         return Optional.of(new PartialLabels(
-                Objects.requireNonNullElse(parts.group(1), ""), number(parts.group(2)), number(parts.group(3))));
+                Objects.requireNonNullElse(parts.group(1), ""), kind, number(parts.group(3)), number(parts.group(4))));
     }
 
     private static int number(String digits) {
@@ -32,7 +36,19 @@ public record PartialLabels(String site, int value, int host) {
 
     @Override
     public String toString() {
-        String rule = value == 0 ? "empty=ignore" : value + "=unlabelled" + (host == 0 ? "" : "-in-" + host);
+        String rule = kind == Kind.CLASS
+                ? value + "=unlabelled" + (host == 0 ? "" : "-in-" + host)
+                : kind.name().toLowerCase(Locale.ROOT) + "=ignore";
         return site.isEmpty() ? rule : site + ":" + rule;
+    }
+
+    /** What is not annotated. */
+    public enum Kind {
+        /** A class, in the cases that lack it. */
+        CLASS,
+        /** The skipped slices of the volumes that are labelled on isolated slices. */
+        GAPS,
+        /** Every slice or picture without a label. */
+        EMPTY
     }
 }

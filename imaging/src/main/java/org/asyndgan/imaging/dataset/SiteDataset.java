@@ -293,9 +293,20 @@ public final class SiteDataset {
         return train.get(index).unlabelled(window(index, seed).then(patch));
     }
 
-    /** Whether no training case has all classes annotated. */
-    public boolean lacksClasses() {
-        return train.stream().noneMatch(image -> image.layout().gaps().hosts().isEmpty());
+    /** The number of training patients with an image in which no class is unlabelled. */
+    public long patientsWithAllClasses() {
+        return imagesByPatient().stream()
+                .filter(images -> images.stream()
+                        .anyMatch(i -> train.get(i).layout().gaps().hosts().isEmpty()))
+                .count();
+    }
+
+    /** Whether a training case has unlabelled classes, pixels or slices. */
+    public boolean hasPartialLabels() {
+        return train.stream()
+                .anyMatch(image -> !image.layout().gaps().hosts().isEmpty()
+                        || image.layout().gaps().pixels() > 0
+                        || image.source().rank() < image.source().slice());
     }
 
     /** The distance between the slices of a training image's volume, in mm. */

@@ -12,11 +12,14 @@ import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.LabelCoverage;
+import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.PartialLabels;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.volume.Plane;
 
 /** Finds signs that one site's labels are partial although nothing declares it. */
 public final class AnnotationSurvey {
@@ -40,6 +43,25 @@ public final class AnnotationSurvey {
 
     AnnotationSurvey(SiteFolder site) {
         this.site = site;
+    }
+
+    /** Reads a site's cases, and fails with ADG-220 if they seem to label a run's classes only in part. */
+    public static void requireDeclared(SiteFolder site, ClassTable classes, Plane plane, Set<WarningCode> accepted) {
+        if (accepted.containsAll(
+                Set.of(WarningCode.ABSENT_CLASS, WarningCode.INCOMPLETE_CASES, WarningCode.SPARSE_SLICES))) {
+            return;
+        }
+        var survey = new AnnotationSurvey(site);
+        LabelReader labels = LabelReader.of(site);
+        for (CaseFiles file : site.cases()) {
+            LoadedCase loaded = LoadedCase.read(site, file, labels, plane);
+            // A value that the run does not know (ADG-207) is the more likely reason for a missing class.
+            loaded.classes(classes);
+            survey.add(file, LabelCoverage.of(loaded));
+        }
+        List<Warning> warnings = survey.warnings(classes);
+        warnings.removeIf(warning -> warning.code() == WarningCode.SCRIBBLES);
+        new Inspection(List.of(), List.of(), warnings).requireAccepted(accepted);
     }
 
     void add(CaseFiles file, LabelCoverage coverage) {
@@ -88,7 +110,7 @@ public final class AnnotationSurvey {
                     "labels " + names(classes, sparse)
                             + " on isolated slices, and the slices between would count as background."
                             + " If empty slices are not annotated, declare it with --label-map " + site.name()
-                            + ":empty=ignore; give other skipped slices nnU-Net's label ignore."));
+                            + ":gaps=ignore; give other skipped slices nnU-Net's label ignore."));
         }
         if (2 * count(one -> one.unknown() > MAX_UNKNOWN) > cases.size()) {
             warnings.add(warning(
@@ -137,7 +159,7 @@ public final class AnnotationSurvey {
     static String howToDeclare(String site, List<Integer> values) {
         return ". If the images show what is not labelled, it would count as background: declare it with --label-map "
                 + values.stream()
-                        .map(value -> new PartialLabels(site, value, 0).toString())
+                        .map(value -> new PartialLabels(site, PartialLabels.Kind.CLASS, value, 0).toString())
                         .collect(Collectors.joining(","))
                 + " (unlabelled-in-N if it lies within label N).";
     }

@@ -299,7 +299,7 @@ class LabelReaderTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "\"255:1\" is not a valid --label-map rule; use VALUE=CLASS, such as 255=1, FROM-TO=CLASS for"
-                                + " a range, VALUE=ignore, empty=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
+                                + " a range, VALUE=ignore, gaps=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
     }
 
     private void pair(String name, BufferedImage label) {

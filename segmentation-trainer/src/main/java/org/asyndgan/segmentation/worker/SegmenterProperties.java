@@ -5,7 +5,9 @@ import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.util.List;
+import java.util.Set;
 import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
 
@@ -28,13 +30,19 @@ public record SegmenterProperties(
                 List<String> labelMap,
         @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Nets. Default: random.")
                 @Nullable
-                String initialWeights) {
+                String initialWeights,
+        @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept) {
 
     static final String PREFIX = "asyndgan.segmenter";
 
     public SegmenterProperties {
         testFolders = testFolders == null ? List.of() : List.copyOf(testFolders);
         labelMap = labelMap == null ? List.of() : List.copyOf(labelMap);
+        accept = accept == null ? List.of() : List.copyOf(accept);
+    }
+
+    Set<WarningCode> accepted() {
+        return Settings.mapped(PREFIX + ".accept", () -> WarningCode.parse(accept));
     }
 
     LabelMapping mapping() {

@@ -11,6 +11,8 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.AnnotationSurvey;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -42,6 +44,8 @@ final class TestFolders {
             throw SettingsException.refused("--own-cases requires training cases, but the test folders contain"
                     + " none; mark some cases as \"train\" in the manifest, or omit the flag");
         }
+        sites.forEach(site -> AnnotationSurvey.requireDeclared(
+                site, run.classTable(), run.image().plane(), properties.accepted()));
         return data;
     }
 
@@ -59,8 +63,12 @@ final class TestFolders {
             }
         }
         for (SiteFolder site : sites.values()) {
-            if (run.classTable().contradicts(site.classNames())) {
-                LOG.warn("The test labels' class names differ from the run's; see --label-map site={}", site.name());
+            if (!properties.accepted().contains(WarningCode.CLASS_NAMES)
+                    && run.classTable().contradicts(site.classNames())) {
+                throw SettingsException.refused(
+                        "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
+                                + new TreeMap<>(run.classTable().names())
+                                + "; remap them with --label-map, or add --accept class-names if only the spelling differs");
             }
         }
         var all = new DatasetFolder(Path.of(""), List.copyOf(sites.values()));

@@ -213,7 +213,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void keepsTrainingPairsOnlyIfAsked() {
-        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null);
+        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
 
         SegmentationData asked = TestFolders.read(run, TestFolders.find(run, properties), properties, true);
@@ -229,7 +229,7 @@ class SegmenterTaskTest implements SampleInbox {
     @Test
     void refusesTwoSitesOfOneName() {
         String data = folder.resolve("data").toString();
-        var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null);
+        var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null, null);
 
         assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, true))
                 .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
@@ -239,7 +239,7 @@ class SegmenterTaskTest implements SampleInbox {
     void refusesOwnPairsThatAreNotThere() throws IOException {
         Path site = writeSite("north", 1);
         Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
-        var properties = new SegmenterProperties(List.of(site.toString()), true, null, null);
+        var properties = new SegmenterProperties(List.of(site.toString()), true, null, null, null);
 
         assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, true))
                 .hasMessageContainingAll("--own-cases", "manifest", "ADG-503");
@@ -247,7 +247,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void refusesAMissingFolderBeforeThereIsARun() {
-        var properties = new SegmenterProperties(List.of("nowhere"), false, null, null);
+        var properties = new SegmenterProperties(List.of("nowhere"), false, null, null, null);
 
         assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
                 .hasMessageContainingAll("--test", "nowhere", "ADG-503");
@@ -278,7 +278,7 @@ class SegmenterTaskTest implements SampleInbox {
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(List.of(folder.resolve("data").toString()), ownCases, null, null),
+                new SegmenterProperties(List.of(folder.resolve("data").toString()), ownCases, null, null, null),
                 folder.resolve(state),
                 this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),
