@@ -95,7 +95,7 @@ final class LocalOptions {
             }
             LocalData images = resume ? LocalData.of(folder) : prepare(requested, plan, folder, screen);
             LogFile.at(folder.log("command"));
-            return new LocalRun(folder, images, screen, page).execute();
+            return new LocalRun(folder, images, screen, page, WorkerFlags::parse).execute();
         }
     }
 

@@ -74,6 +74,14 @@ final class WorkerFlags {
         return new WorkerFlags(List.of(LinkProperties.class));
     }
 
+    /** Parses the command line of a worker, such as {@code site --name=mercy}, without running it. */
+    static WorkerArguments parse(List<String> line) {
+        String[] words = line.toArray(String[]::new);
+        CommandSpec worker =
+                Asyndgan.commandLine(words).parseArgs(words).subcommand().commandSpec();
+        return ((WorkerFlags) worker.mixins().get("flags").userObject()).arguments();
+    }
+
     WorkerFlags with(RunFlags flags) {
         runFlags = Optional.of(flags);
         return this;

@@ -2,6 +2,7 @@ package org.asyndgan.worker;
 
 import io.micronaut.runtime.server.EmbeddedServer;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
@@ -54,18 +55,38 @@ public final class Worker {
     /** Runs a worker as {@link #run} does, but stops on the given signal instead of SIGTERM. */
     public static int runUntil(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
         try {
-            Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();
-            return Settings.withBean(kind, arguments, Lifecycle.class, worker -> worker.work(kind), all);
+            return work(stop, kind, arguments, beans);
         } catch (Throwable e) { // This also catches errors, such as a missing native library.
-            Failure failure = Failure.of(kind, e);
-            (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
-            System.err.println(failure.message());
+            System.err.println(logFailure(kind, e));
             return CodedException.in(e)
                             .filter(it -> it.code() == ErrorCode.WORKER_FENCED)
                             .isPresent()
                     ? REPLACED
                     : FAILED;
         }
+    }
+
+    /** Runs a worker beside others in this JVM, without printing. Returns the error message if it fails. */
+    public static Optional<String> runEmbedded(StopSignal stop, String kind, WorkerArguments arguments) {
+        try {
+            work(stop, kind, arguments);
+            return Optional.empty();
+        } catch (Throwable e) {
+            String message = logFailure(kind, e);
+            LOG.error("{}", message);
+            return Optional.of(message);
+        }
+    }
+
+    private static int work(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
+        Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();
+        return Settings.withBean(kind, arguments, Lifecycle.class, worker -> worker.work(kind), all);
+    }
+
+    private static String logFailure(String kind, Throwable e) {
+        Failure failure = Failure.of(kind, e);
+        (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
+        return failure.message();
     }
 
     /** Halts with the worker's exit code; the JVM would exit with 143 after SIGTERM. */

@@ -1,6 +1,6 @@
 package org.asyndgan.command.plan;
 
-import java.util.List;
+import java.util.Collections;
 import java.util.Locale;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
@@ -8,8 +8,6 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
  * The estimated memory use of a local run's networks.
- *
- * <p>Each worker repeats the memory check in its own process, where it also counts its images.
  *
  * @param generator the estimate for the generator's largest forward pass
  * @param discriminator the estimate for one discriminator with a real and a synthetic batch
@@ -30,9 +28,11 @@ public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, 
                 sites);
     }
 
-    /** Fails with ADG-610 if any process would run out of memory. */
+    /** Fails with ADG-610 if the networks do not fit into this process together. */
     public void require() {
-        List.of(generator, discriminator, uNet).forEach(MemoryEstimate::require);
+        Collections.nCopies(sites, discriminator).stream()
+                .reduce(generator.plus(uNet), MemoryEstimate::plus)
+                .require();
     }
 
     /** Summarises the estimates in one line. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 
 /** Configures Logback. Stack traces go to a file; a child process keeps its initial configuration. */
 public final class LogFile {
@@ -38,6 +39,11 @@ public final class LogFile {
     public static void at(Path file) {
         name(file);
         configure("logback-command.xml");
+    }
+
+    /** Sends what the calling thread logs to a file of its own. */
+    public static void ofThisThread(Path file) {
+        MDC.put("logFile", file.toString());
     }
 
     /** Logs to a temporary file, unless logging is configured already. */

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -14,10 +16,11 @@ import org.asyndgan.experiment.ExperimentObserver;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
 
-/** Prints a command's stages with a progress bar, or a line every 10 s if there is no terminal. Not thread-safe. */
+/** Prints a command's stages with a progress bar, or a line every 4 s if there is no terminal. Thread-safe. */
 public final class Screen implements ExperimentObserver, AutoCloseable {
 
-    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(4);
+    private static final Duration MAX_SILENCE = Duration.ofMillis(4500);
     private static final int MAX_BAR_WIDTH = 160;
 
     private final PrintStream out;
@@ -31,28 +34,48 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
 
     private long firstDone;
     private Instant nextLine;
+    private Instant lastLine;
+    private boolean isClosed;
 
     Screen(PrintStream out, InstantSource clock, boolean isTerminal) {
         this.out = out;
         this.clock = clock;
         this.isTerminal = isTerminal;
         this.start = clock.instant();
+        this.lastLine = start;
     }
 
     /** Opens a screen on standard output, in UTF-8 regardless of the locale. */
     public static Screen open() {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        return new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
+        Screen screen = new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
+        screen.watchSilence();
+        return screen;
+    }
+
+    private synchronized void watchSilence() {
+        if (!isClosed) {
+            breakSilence();
+            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(this::watchSilence);
+        }
+    }
+
+    /** Shows that a stage without a progress bar is still running. */
+    synchronized void breakSilence() {
+        if (bar == null && clock.instant().isAfter(lastLine.plus(MAX_SILENCE))) {
+            note("...");
+        }
     }
 
     @Override
-    public void stage(String what) {
+    public synchronized void stage(String what) {
         firstSeen = null;
         line(what);
     }
 
     @Override
-    public void note(String what) {
+    public synchronized void note(String what) {
         line("  " + what);
     }
 
@@ -68,7 +91,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     }
 
     @Override
-    public void progress(String unit, long done, long total, String details) {
+    public synchronized void progress(String unit, long done, long total, String details) {
         Instant now = clock.instant();
         if (firstSeen == null) {
             firstSeen = now;
@@ -85,7 +108,12 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        isClosed = true;
+        closeBar();
+    }
+
+    private void closeBar() {
         if (bar != null) {
             bar.close();
             bar = null;
@@ -113,7 +141,8 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     }
 
     private void line(String text) {
-        close();
+        closeBar();
+        lastLine = clock.instant();
         out.println("[" + time(Duration.between(start, clock.instant()).toSeconds()) + "] " + text);
     }
 

@@ -34,9 +34,6 @@ public final class Launcher {
             "-XX:Tier4CompileThreshold=150000",
             "-XX:Tier4BackEdgeThreshold=400000");
 
-    /** Uses only the C1 compiler, so that the live page starts quickly and leaves the cores to the workers. */
-    private static final List<String> COMPILE_ONCE = List.of("-XX:TieredStopAtLevel=1");
-
     private final RunFolder folder;
     private final List<String> javaOptions;
 
@@ -95,7 +92,7 @@ public final class Launcher {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // A child computes on one thread, so use the serial collector and limit JIT compilation.
         command.addAll(List.of("-XX:+UseSerialGC", "-Djava.awt.headless=true"));
-        command.addAll(arguments.get(0).equals("live") ? COMPILE_ONCE : COMPILE_LATE);
+        command.addAll(COMPILE_LATE);
         command.addAll(ClassArchive.ofWorkers().flags());
         command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(logging);
@@ -103,6 +100,7 @@ public final class Launcher {
         keepLastCollector(command);
         command.add(MAIN);
         command.addAll(arguments);
+        command.add("--exit-with-parent");
         return command;
     }
 

@@ -2,13 +2,11 @@ package org.asyndgan.command.run;
 
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.asyndgan.command.progress.Screen;
 import picocli.CommandLine.Option;
 
-/** The options and the process of a local run's live page. If the page fails, the run continues without it. */
+/** The options and the worker of a local run's live page. If the page fails, the run continues without it. */
 public final class LivePage implements AutoCloseable {
 
     @Option(names = "--no-live", description = "Disables the live page on 127.0.0.1.")
@@ -20,7 +18,7 @@ public final class LivePage implements AutoCloseable {
     @Option(names = "--open", description = "Opens the live page in a browser.")
     private boolean isOpened;
 
-    private Optional<WorkerProcess> process = Optional.empty();
+    private Optional<WorkerThread> worker = Optional.empty();
     private boolean isAnnounced;
 
     /** Throws {@link IllegalArgumentException} if the options are invalid or contradictory. */
@@ -34,26 +32,25 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    void start(WorkerCommands commands) {
+    void start(LocalWorkers workers) {
         if (!isDisabled) {
-            List<String> command = commands.of("live", List.of("--http-port=" + port));
-            process = Optional.of(new Launcher(commands.folder()).start("live", command));
+            worker = Optional.of(workers.startLivePage(port));
         }
     }
 
     /** Prints the page's address, or reports that the page failed to start. Prints at most once. */
     void announce(Screen screen) {
-        if (isAnnounced || process.isEmpty()) {
+        if (isAnnounced || worker.isEmpty()) {
             return;
         }
-        Optional<URI> address = process.get().endpoint();
+        Optional<URI> address = worker.get().endpoint();
         if (address.isPresent()) {
             isAnnounced = true;
             screen.note("Live page: " + address.get());
             if (isOpened) {
                 open(address.get(), screen);
             }
-        } else if (!process.get().isAlive()) {
+        } else if (!worker.get().isAlive()) {
             isAnnounced = true;
             screen.note("The live page did not start; the run continues without it. Its log is logs/live.log.");
         }
@@ -73,9 +70,9 @@ public final class LivePage implements AutoCloseable {
 
     @Override
     public void close() {
-        process.ifPresent(page -> {
+        worker.ifPresent(page -> {
             page.requestStop();
-            page.awaitExit(Duration.ofSeconds(10));
+            page.awaitExit();
         });
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
@@ -26,12 +27,14 @@ import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.link.RunTail;
+import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.StopSignal;
+import org.asyndgan.worker.setting.WorkerArguments;
 
 /**
  * Executes one run on this machine from its start to its report.
  *
- * <p>This process owns the broker and the registry, and every worker is a child process. All are stopped before it
+ * <p>This process owns the broker and the registry, and every worker is a thread of it. All are stopped before it
  * exits. A worker that fails is not restarted: the run fails with the worker's error message.
  */
 public final class LocalRun {
@@ -47,14 +50,20 @@ public final class LocalRun {
     private final LivePage page;
     private final RunRecorder recorder;
     private final LocalStack stack;
-    private final ManagedWorkers workers;
+    private final LocalWorkers workers;
+    private final LinkSettings link;
     private final List<UnattendedSite> sites;
     private final Baselines baselines;
     private final StopSignal stop;
     private final Thread archiving = new Thread(() -> ClassArchive.ofWorkers().make(), "class-archive");
 
-    /** Prepares a run whose settings have been saved in {@code folder}. */
-    public LocalRun(RunFolder folder, LocalData data, Screen screen, LivePage page) {
+    /** Prepares a run whose settings have been saved in {@code folder}. The parser reads a worker's command line. */
+    public LocalRun(
+            RunFolder folder,
+            LocalData data,
+            Screen screen,
+            LivePage page,
+            Function<List<String>, WorkerArguments> parser) {
         this.folder = folder;
         this.run = folder.run();
         this.data = data;
@@ -62,7 +71,8 @@ public final class LocalRun {
         this.page = page;
         this.recorder = new RunRecorder(run, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
-        this.workers = new ManagedWorkers(stack, folder, data, new Launcher(folder));
+        this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser);
+        this.link = RunFolder.link(stack);
         this.sites = data.siteNames().stream()
                 .map(name -> new UnattendedSite(folder.state(), name))
                 .toList();
@@ -83,12 +93,12 @@ public final class LocalRun {
                 page;
                 baselines) {
             start();
-            try (RunTail<RunEvent> events = workers.events();
-                    RunTail<Preview> previews = RunTail.previews(workers.link(), run)) {
+            try (RunTail<RunEvent> events = RunTail.events(link, run, data.siteIds());
+                    RunTail<Preview> previews = RunTail.previews(link, run)) {
                 BooleanSupplier read = () -> recorder.add(events.poll(), previews.poll());
                 trainGan(read);
                 // The baselines read the samples, so they must stop first.
-                try (SampleFile samples = PublishedSamples.read(workers.link(), run, folder.path());
+                try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
                         baselines) {
                     trainUNets(read, samples);
                     report(samples);
@@ -113,22 +123,23 @@ public final class LocalRun {
 
     /** Starts the run and waits until the generator publishes it. If the run is finished, workers exit at once. */
     private void start() {
-        screen.stage("Starting Kafka, the schema registry, the generator and one process per site");
+        screen.stage("Starting Kafka, the schema registry, the generator and the sites");
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();
-        try (RunCatalog catalog = new RunCatalog(workers.link())) {
+        try (RunCatalog catalog = new RunCatalog(link)) {
             await(() -> false, () -> catalog.find(run.name()).isPresent());
         }
     }
 
     private void trainGan(BooleanSupplier read) {
+        screen.stage("The sites prepare their images, share their masks and warm up their discriminators");
         await(read, () -> recorder.step() > 0 || workers.isDone(GENERATOR));
         folder.markBegun();
         screen.stage("Training the generator: " + run.steps() + " "
                 + run.mode().name().toLowerCase(Locale.ROOT) + " steps, batch size " + run.batchSize());
         // Start these after the first step, so that they do not delay it.
         workers.start(SEGMENTER);
-        page.start(new WorkerCommands(stack, folder));
+        page.start(workers);
         // The class archive speeds up later starts, but is not worth its cost in a short run on few cores.
         if (run.steps() >= LONG_RUN_STEPS || Runtime.getRuntime().availableProcessors() > 2) {
             archiving.start();

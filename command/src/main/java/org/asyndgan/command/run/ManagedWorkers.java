@@ -13,8 +13,6 @@ import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.link.RunTail;
@@ -52,27 +50,15 @@ public final class ManagedWorkers implements AutoCloseable {
             RunFolder folder,
             Map<String, String> properties,
             List<String> javaOptions) {
-        this(stack, folder, keep(folder, run, data, properties), new Launcher(folder, javaOptions));
-        RunAdmin.open(link, run, this.data.siteIds());
-    }
-
-    /** Uses a folder whose settings are already saved. The stack may be started later. */
-    ManagedWorkers(LocalStack stack, RunFolder folder, LocalData data, Launcher launcher) {
-        this.run = folder.run();
-        this.data = data;
-        this.link = RunFolder.link(stack);
-        this.launcher = launcher;
-        this.commands = new WorkerCommands(stack, folder).byRole(data);
-        // Secrets derived from the seed make a run reproducible. Differential privacy needs random ones.
-        if (!folder.local().hasDifferentialPrivacy()) {
-            data.siteIds()
-                    .forEach(site -> SiteSecret.write(folder.state(), site, LocalSite.secretOf(run.seed(), site)));
-        }
-    }
-
-    private static LocalData keep(RunFolder folder, RunSettings run, Path data, Map<String, String> properties) {
         folder.keep(run, new LocalSettings(data.toString(), List.of(), false, properties));
-        return LocalData.of(folder);
+        this.run = folder.run();
+        this.data = LocalData.of(folder);
+        this.link = RunFolder.link(stack);
+        this.launcher = new Launcher(folder, javaOptions);
+        var ofRun = new WorkerCommands(stack, folder);
+        this.commands = ofRun.byRole(this.data);
+        ofRun.writeSecrets(this.data);
+        RunAdmin.open(link, run, this.data.siteIds());
     }
 
     /** The roles: {@code generator}, {@code site-NAME} for each site, and {@code segmenter}. */

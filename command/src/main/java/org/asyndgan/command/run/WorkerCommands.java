@@ -10,10 +10,12 @@ import java.util.stream.Collectors;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
 
-/** The command lines of a local run's child processes. */
+/** The command lines of a local run's workers. */
 record WorkerCommands(LocalStack stack, RunFolder folder) {
 
     private static final Pattern ROLE_PROPERTY = Pattern.compile("asyndgan\\.(generator|site|segmenter|live)\\..*");
@@ -29,6 +31,17 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         return commands;
     }
 
+    void writeSecrets(LocalData data) {
+        // Secrets derived from the seed make a run reproducible. Differential privacy needs random ones.
+        if (!folder.local().hasDifferentialPrivacy()) {
+            data.siteIds()
+                    .forEach(site -> SiteSecret.write(
+                            folder.state(),
+                            site,
+                            LocalSite.secretOf(folder.run().seed(), site)));
+        }
+    }
+
     /** Builds a command line from a subcommand, its flags, the common flags and the properties that apply to it. */
     List<String> of(String subcommand, List<String> flags) {
         List<String> command = new ArrayList<>(List.of(
@@ -37,8 +50,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
                 "--brokers=" + stack.broker().bootstrapServers(),
                 "--registry=" + stack.registry().url(),
                 "--state=" + folder.state(),
-                "--threads=1",
-                "--exit-with-parent"));
+                "--threads=1"));
         command.addAll(flags);
         if (!subcommand.equals("live")) {
             command.add("--http-port=0");

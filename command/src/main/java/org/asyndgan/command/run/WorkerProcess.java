@@ -1,10 +1,6 @@
 package org.asyndgan.command.run;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,21 +19,18 @@ public final class WorkerProcess {
     private static final int KILLED = 137;
 
     private static final String EMPTY_LOG = "its log is empty";
-    private static final String SERVING = "Serving /health and /prometheus url=";
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final String name;
     private final Process process;
-    private final Path log;
-    private final long from;
+    private final WorkerLog log;
 
     /** Wraps a process whose output starts at byte offset {@code from} of the log. */
     WorkerProcess(String name, Process process, Path log, long from) {
         this.name = name;
         this.process = process;
-        this.log = log;
-        this.from = from;
+        this.log = new WorkerLog(log, from);
     }
 
     public boolean isAlive() {
@@ -57,13 +50,14 @@ public final class WorkerProcess {
                             + " a machine with more memory."
                     : " exited with code " + exitCode() + ": " + failureMessage();
             throw new CodedException(
-                    ErrorCode.WORKER_FAILED, "The " + name.replace('-', ' ') + what + " Its log is " + log + ".");
+                    ErrorCode.WORKER_FAILED,
+                    "The " + name.replace('-', ' ') + what + " Its log is " + log.path() + ".");
         }
     }
 
     /** Returns the last log line if the worker reported its own failure, otherwise the last error line. */
     private String failureMessage() {
-        List<String> lines = linesOfLog();
+        List<String> lines = log.lines();
         String last = lines.isEmpty() ? EMPTY_LOG : lines.get(lines.size() - 1);
         if (process.exitValue() != Worker.FAILED) {
             last = lines.stream()
@@ -73,19 +67,6 @@ public final class WorkerProcess {
         }
         String message = last.strip();
         return message.endsWith(".") || message.endsWith(")") ? message : message + ".";
-    }
-
-    private List<String> linesOfLog() {
-        try (InputStream file = Files.newInputStream(log)) {
-            file.skipNBytes(from);
-            // Decodes leniently, so that library output in another encoding does not hide the rest.
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .toList();
-        } catch (IOException e) {
-            return List.of();
-        }
     }
 
     private static boolean isError(String line) {
@@ -105,11 +86,7 @@ public final class WorkerProcess {
 
     /** The address of {@code /health}, parsed from the log; empty until the worker is serving. */
     public Optional<URI> endpoint() {
-        return linesOfLog().stream()
-                .filter(line -> line.contains(SERVING))
-                .reduce((earlier, later) -> later)
-                .map(line -> URI.create(
-                        line.substring(line.indexOf(SERVING) + SERVING.length()).strip()));
+        return log.endpoint();
     }
 
     /** Sends SIGKILL and waits for the process to exit. */

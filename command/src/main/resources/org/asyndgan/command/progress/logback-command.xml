@@ -1,9 +1,23 @@
 <configuration>
-  <!-- What the command itself does and what the broker in it says; the screen belongs to progress and errors. -->
+  <!-- The log of the command and its broker. A worker's thread names a file of its own. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <appender name="LOG" class="ch.qos.logback.core.FileAppender">
-    <file>${org.asyndgan.log:-${java.io.tmpdir}/asyndgan.log}</file>
-    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp{NONE}%n%ex</pattern></encoder>
+  <appender name="LOG" class="ch.qos.logback.classic.sift.SiftingAppender">
+    <discriminator>
+      <key>logFile</key>
+      <defaultValue>${org.asyndgan.log:-${java.io.tmpdir}/asyndgan.log}</defaultValue>
+    </discriminator>
+    <sift>
+      <appender name="FILE-${logFile}" class="ch.qos.logback.core.FileAppender">
+        <file>${logFile}</file>
+        <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp{NONE}%n%ex</pattern></encoder>
+      </appender>
+    </sift>
   </appender>
   <root level="INFO"><appender-ref ref="LOG"/></root>
+  <logger name="org.apache.kafka" level="WARN"/>
+  <!-- Kafka warns of every failed connection attempt; the worker logs one line instead. -->
+  <logger name="org.apache.kafka.clients" level="ERROR"/>
+  <logger name="io.micronaut" level="WARN"/>
+  <logger name="org.nd4j" level="WARN"/>
+  <logger name="io.confluent" level="WARN"/>
 </configuration>

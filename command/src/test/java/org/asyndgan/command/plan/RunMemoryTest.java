@@ -21,9 +21,9 @@ class RunMemoryTest {
     }
 
     @Test
-    void isRefusedWhereOneProcessCannotHaveIt() {
+    void isRefusedIfTheNetworksDoNotFitTogether() {
         long most = Runtime.getRuntime().maxMemory();
-        RunMemory memory = new RunMemory(need(0), need(0), new MemoryEstimate(2 * most, 0), 3);
+        RunMemory memory = new RunMemory(need(0), new MemoryEstimate(most / 2, 0), need(0), 3);
 
         assertThatThrownBy(memory::require)
                 .isInstanceOf(CodedException.class)

@@ -55,6 +55,17 @@ class ScreenTest {
         assertThat(lines()).last().isEqualTo("[0:10]   steps 90/100  1.0/s, 0:10 left");
     }
 
+    @Test
+    void aQuietStageShowsThatItIsStillRunning() {
+        screen.stage("Reading");
+        screen.breakSilence();
+        now = now.plusSeconds(5);
+        screen.breakSilence();
+        screen.breakSilence();
+
+        assertThat(lines()).containsExactly("[0:00] Reading", "[0:05]   ...");
+    }
+
     private List<String> lines() {
         return written.toString(StandardCharsets.UTF_8).lines().toList();
     }

@@ -43,15 +43,7 @@ public final class Settings {
             String kind, WorkerArguments arguments, Class<T> root, Function<T, R> action, Object... beans) {
         KnownSettings.require(arguments.kit());
         requireKnown(arguments.flags());
-        try (ApplicationContext context = ApplicationContext.builder(kind)
-                .deduceEnvironment(false)
-                .banner(false)
-                .propertySources(
-                        PropertySource.of("flags", arguments.flags(), FLAGS_ORDER),
-                        PropertySource.of("kit", arguments.kit(), KIT_ORDER))
-                .singletons(arguments)
-                .singletons(beans)
-                .start()) {
+        try (ApplicationContext context = start(kind, arguments, beans)) {
             // Micronaut also loads files on its own, such as config/application.yml.
             context.getEnvironment().getPropertySources().forEach(KnownSettings::require);
             KnownSettings.COMPONENTS.forEach(setting -> requireReadable(setting, context.getEnvironment()));
@@ -59,6 +51,19 @@ public final class Settings {
         } catch (BeanContextException e) {
             throw unwrap(e);
         }
+    }
+
+    /** Synchronized, because the contexts of a local run would initialise Micronaut's static state at the same time. */
+    private static synchronized ApplicationContext start(String kind, WorkerArguments arguments, Object... beans) {
+        return ApplicationContext.builder(kind)
+                .deduceEnvironment(false)
+                .banner(false)
+                .propertySources(
+                        PropertySource.of("flags", arguments.flags(), FLAGS_ORDER),
+                        PropertySource.of("kit", arguments.kit(), KIT_ORDER))
+                .singletons(arguments)
+                .singletons(beans)
+                .start();
     }
 
     /**
