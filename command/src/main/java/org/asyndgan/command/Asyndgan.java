@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.JvmErrors;
 import org.asyndgan.command.progress.LogFile;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -23,7 +25,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "asyndgan",
         versionProvider = Versions.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = {"Trains one image generator over Apache Kafka, across sites that never share their images.", ""},
+        description = {"Trains one image generator over Apache Kafka, across sites that never share their images."},
+        commandListHeading = "",
         footerHeading = "%n",
         footer = {
             "Getting started:",
@@ -35,30 +38,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Asyndgan implements Runnable {
 
     private static final int USAGE = 2;
-
-    /** The subcommands, in the order in which the help lists them. */
-    private static final List<Class<?>> COMMANDS = List.of(
-            DemoCommand.class,
-            TrainCommand.class,
-            ProvisionCommand.class,
-            RegistryProxyCommand.class,
-            PlanCommand.class,
-            GeneratorCommand.class,
-            SiteCommand.class,
-            RunsCommand.class,
-            SegmentCommand.class,
-            DatasetCommand.class,
-            GenerateCommand.class,
-            EvaluateCommand.class,
-            LiveCommand.class,
-            ImportCommand.class,
-            InspectCommand.class,
-            ExperimentCommand.class,
-            ReplayCommand.class,
-            DeadLettersCommand.class,
-            ExportCommand.class,
-            GaussiansCommand.class,
-            PrivacyCommand.class);
 
     @Spec
     private CommandSpec spec;
@@ -82,12 +61,16 @@ public final class Asyndgan implements Runnable {
     /** Builds only the subcommand that the arguments name, if any, because building them all slows start-up. */
     public static CommandLine commandLine(String... arguments) {
         CommandLine root = new CommandLine(new Asyndgan());
-        List<Class<?>> named = COMMANDS.stream()
-                .filter(command -> arguments.length > 0
-                        && arguments[0].equals(
-                                command.getAnnotation(Command.class).name()))
+        List<CommandGroup.Entry> all = CommandGroup.ALL.stream()
+                .flatMap(group -> group.entries().stream())
                 .toList();
-        (named.isEmpty() ? COMMANDS : named).forEach(root::addSubcommand);
+        List<CommandGroup.Entry> named = all.stream()
+                .filter(command -> arguments.length > 0 && arguments[0].equals(command.name()))
+                .toList();
+        (named.isEmpty() ? all : named).forEach(command -> root.addSubcommand(command.type()));
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> CommandGroup.ALL.stream()
+                .map(CommandGroup::render)
+                .collect(Collectors.joining()));
         return complete(root);
     }
 
@@ -99,7 +82,6 @@ public final class Asyndgan implements Runnable {
     private static CommandLine complete(CommandLine root) {
         addCommonOptions(root);
         return root.setCaseInsensitiveEnumValuesAllowed(true)
-                .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler(Asyndgan::reportUsageError)
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()::println));
     }
@@ -110,13 +92,7 @@ public final class Asyndgan implements Runnable {
      * shifts its arguments.
      */
     private static void addCommonOptions(CommandLine command) {
-        var usage = command.getCommandSpec()
-                .mixinStandardHelpOptions(true)
-                .usageMessage()
-                .sortOptions(false);
-        if (usage.footer().length > 0 && usage.footerHeading().isEmpty()) {
-            usage.footerHeading(usage.footer().length == 1 ? "%nExample:%n" : "%nExamples:%n");
-        }
+        CommandHelp.addTo(command);
         EngineOption.addTo(command.getCommandSpec());
         command.getSubcommands().values().forEach(Asyndgan::addCommonOptions);
     }

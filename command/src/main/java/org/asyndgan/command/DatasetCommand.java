@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
             "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
         })
+@MainOptions({"--kit", "--run", "--out", "--own", "--from"})
 public final class DatasetCommand implements Runnable {
 
     @Spec

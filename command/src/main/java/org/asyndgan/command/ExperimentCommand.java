@@ -49,6 +49,7 @@ import picocli.CommandLine.Option;
             "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 --seeds 3 \\",
             "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
         })
+@MainOptions({"--data", "--out", "--train-on", "--seeds", "--folds", "--tuning", "--steps"})
 public final class ExperimentCommand implements Runnable {
 
     private static final String AUGMENTED = "discriminator.augmented";

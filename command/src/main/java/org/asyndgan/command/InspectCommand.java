@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             "The exit code is 1 if the folder is unusable or the sheet cannot be written."
         },
         footer = "  ./asyndgan inspect --data /data/brain")
+@MainOptions({"--data", "--label-map", "--sheet", "--profile", "--withhold-statistics"})
 public final class InspectCommand implements Callable<Integer> {
 
     @Spec

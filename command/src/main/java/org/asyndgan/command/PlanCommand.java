@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan plan mercy.json st-mary.json --run liver --out liver.json",
             "  ./asyndgan generator --kit kits/generator --run-file liver.json"
         })
+@MainOptions({"--run", "--out", "--accept", "--steps", "--mode", "--image-size", "--image-spacing"})
 public final class PlanCommand implements Callable<Integer> {
 
     @Spec

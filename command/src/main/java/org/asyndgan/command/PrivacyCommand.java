@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
         name = "privacy",
         synopsisSubcommandLabel = "COMMAND",
         description = "Plans a differential privacy budget, shows the budget spent, or audits a finished run.",
+        footer = "  ./asyndgan privacy audit --run demo",
         subcommands = {PrivacyCommand.PlanCommand.class, PrivacyCommand.LedgerCommand.class, AuditCommand.class})
 public final class PrivacyCommand implements Runnable {
 

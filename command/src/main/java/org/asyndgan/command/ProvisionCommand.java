@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan provision --out federation --add-site lariboisiere",
             "  ./asyndgan provision --out federation --revoke mercy"
         })
+@MainOptions({"--out", "--sites", "--brokers", "--admin-brokers", "--registry", "--add-site", "--revoke", "--renew"})
 public final class ProvisionCommand implements Runnable {
 
     @Spec

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
                     + " that the weights of all steps match."
         },
         footer = {"  ./asyndgan replay demo", "  ./asyndgan replay --kit kits/generator --run nuclei --threads 1"})
+@MainOptions({"--runs", "--kit", "--run", "--state", "--from-snapshot"})
 public final class ReplayCommand implements Callable<Integer> {
 
     private static final String FROM_SNAPSHOT = "--from-snapshot";

@@ -162,6 +162,7 @@ public final class RunFlags {
                 : type;
         OptionSpec.Builder option = OptionSpec.builder(flag(path))
                 .type(type)
+                .userObject(setting.getAnnotation(RunSettings.Help.class))
                 .arity(type == Boolean.class ? "0..1" : "1")
                 .fallbackValue("true")
                 .paramLabel(Number.class.isAssignableFrom(element) ? "N" : "WORD")

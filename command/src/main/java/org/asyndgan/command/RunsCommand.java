@@ -83,6 +83,7 @@ public final class RunsCommand implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             name = "show",
+            footer = "  ./asyndgan runs show pilot",
             description =
                     "Prints the run file, the data that would leave the site, and changes since the last approved run.")
     void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
@@ -118,6 +119,7 @@ public final class RunsCommand implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             name = "approve",
+            footer = "  ./asyndgan runs approve pilot --sha256 HASH",
             description =
                     "Lets the site join a run, until it ends or the run file or the site's settings or data change.")
     void approve(
@@ -136,6 +138,7 @@ public final class RunsCommand implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             name = "decline",
+            footer = "  ./asyndgan runs decline pilot --note 'no consent'",
             description = "Declines a run, or withdraws its approval. The run continues without the site.")
     void decline(
             @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
@@ -154,6 +157,7 @@ public final class RunsCommand implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             name = "pause",
+            footer = "  ./asyndgan runs pause",
             description = "Pauses the site in all runs until it is resumed, even across restarts.")
     void pause(
             @Option(
@@ -169,6 +173,7 @@ public final class RunsCommand implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             name = "resume",
+            footer = "  ./asyndgan runs resume",
             description = "Resumes the site after any kind of pause.")
     void resume() {
         decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));

@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan segment --predict new-images --out masks \\",
             "      --weights state/nuclei/segmenter/network.safetensors"
         })
+@MainOptions({"--kit", "--run", "--test", "--own-cases", "--predict", "--weights", "--out"})
 public final class SegmentCommand implements Callable<Integer> {
 
     @Spec
@@ -63,7 +64,7 @@ public final class SegmentCommand implements Callable<Integer> {
     private boolean scoreOnly;
 
     @Mixin
-    private final WorkerFlags flags = WorkerFlags.of(SegmenterProperties.class).withRunConditions();
+    private final WorkerFlags flags = WorkerFlags.of(SegmenterProperties.class);
 
     @Override
     public Integer call() {

@@ -19,12 +19,24 @@ import picocli.CommandLine.Spec;
             "Trains one site's discriminator on its local images, which never leave the site.",
             "The site sends only its masks and class statistics, and the gradients and losses for synthetic images.",
             "It joins one run at a time, if the run meets its policy and is approved; see `asyndgan runs`.",
-            "Run flags act as additional requirements: the site declines runs with different values."
+            "--run-file describes the run for --dry-run; otherwise the site declines runs that differ from it."
         },
         footer = {
-            "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128 --dry-run /tmp/review",
-            "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128"
+            "  ./asyndgan site --kit kits/mercy --data /data/mercy --run-file run.json --dry-run review",
+            "  ./asyndgan site --kit kits/mercy --data /data/mercy"
         })
+@MainOptions({
+    "--kit",
+    "--data",
+    "--dry-run",
+    "--run-file",
+    "--label-map",
+    "--accept",
+    "--allow",
+    "--withhold-body",
+    "--privacy-epsilon",
+    "--privacy-ledger"
+})
 public final class SiteCommand implements Callable<Integer> {
 
     @Spec

@@ -21,6 +21,17 @@ import picocli.CommandLine.Option;
                     + " background. A fifth of the patients is held out for testing, unless the data defines a split."
         },
         footer = "  ./asyndgan train --data /data/nuclei --run first")
+@MainOptions({
+    "--data",
+    "--run",
+    "--hours",
+    "--reference",
+    "--resume",
+    "--label-map",
+    "--accept",
+    "--no-baselines",
+    "--privacy-epsilon"
+})
 public final class TrainCommand implements Callable<Integer> {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")

@@ -87,10 +87,10 @@ final class WorkerFlags {
         return this;
     }
 
-    /** Adds the flags for run settings, as conditions: a run must match every flag that is set. */
+    /** Adds {@code --run-file} and {@code --preset} as conditions: a run must match every setting in them. */
     WorkerFlags withRunConditions() {
-        String[] paths = RunSettings.DEFAULT.values().keySet().toArray(String[]::new);
-        return with(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, runs must match", paths));
+        return with(new RunFlags(
+                RunSettings.DEFAULT, RunSettings.DEFAULT.values().keySet().toArray(String[]::new)));
     }
 
     /** Returns the {@link #arguments} and starts logging to the console and the state folder's {@code COMMAND.log}. */

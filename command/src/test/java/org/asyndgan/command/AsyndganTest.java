@@ -2,6 +2,8 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -35,6 +37,43 @@ class AsyndganTest {
     @Test
     void everySummaryEndsWithAFullStop() {
         assertSummaries(Asyndgan.commandLine());
+    }
+
+    @Test
+    void everyHelpFitsFortyLinesAndHasAnExample() {
+        assertShortHelp(Asyndgan.commandLine());
+    }
+
+    private static void assertShortHelp(CommandLine command) {
+        assertThat(command.getUsageMessage().lines())
+                .hasSizeLessThanOrEqualTo(40)
+                .anyMatch(line -> line.contains("./asyndgan "));
+        MainOptions main = command.getCommandSpec().userObject().getClass().getAnnotation(MainOptions.class);
+        if (main != null) {
+            assertThat(command.getCommandSpec().optionsMap()).containsKeys(main.value());
+        }
+        assertThat(command.getSubcommands().values()).allSatisfy(AsyndganTest::assertShortHelp);
+    }
+
+    @Test
+    void helpAllHasTheOtherOptionsButNotThoseOfOtherRoles() {
+        assertThat(output("train", "--help")).contains("--hours").doesNotContain("--generator-width");
+        assertThat(output("train", "--help-all")).contains("--hours", "--generator-width");
+        assertThat(output("site", "--help-all"))
+                .contains("--privacy-delta")
+                .doesNotContain("--segmentation-learning-rate");
+    }
+
+    @Test
+    void completionCoversAllCommands() {
+        assertThat(output("completion")).contains("complete -F", "--withhold-body", "approve");
+    }
+
+    private static String output(String... arguments) {
+        var text = new StringWriter();
+        assertThat(Asyndgan.commandLine(arguments).setOut(new PrintWriter(text)).execute(arguments))
+                .isZero();
+        return text.toString();
     }
 
     private static void assertSummaries(CommandLine parent) {

@@ -31,8 +31,9 @@ class WorkerFlagsTest {
     }
 
     @Test
-    void aRunFlagAtASiteIsACondition() {
-        WorkerArguments given = parse("site", "--image-size=128");
+    void aRunFileAtASiteIsACondition(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("run.json"), "{\"image\": {\"size\": 128}}");
+        WorkerArguments given = parse("site", "--run-file=" + file);
 
         assertThat(given.unmetCondition(
                         RunSettings.DEFAULT.with("image.size", 128).with("steps", 7)))
@@ -68,7 +69,6 @@ class WorkerFlagsTest {
     }
 
     static WorkerArguments parse(String... arguments) {
-        var command = Asyndgan.commandLine().parseArgs(arguments).subcommand().commandSpec();
-        return ((WorkerFlags) command.mixins().get("flags").userObject()).arguments();
+        return WorkerFlags.parse(List.of(arguments));
     }
 }

@@ -174,8 +174,8 @@ final class DryRun {
                 "\n",
                 disclosure(properties, images, manifest),
                 policyVerdict(images, masks),
-                "Other runs may request larger or more masks. To refuse them, start the site with --image-size "
-                        + run.image().size() + " --image-views " + run.image().views() + " --image-fit "
+                "Other runs may request larger or more masks. To refuse them, start the site with --allow image.size="
+                        + run.image().size() + ",image.views=" + run.image().views() + ",image.fit="
                         + run.image().fit() + ".",
                 "The files are in " + folder
                         + ": the run (run.json), the masks (masks/, masks.json), the manifest (manifest.json),"

@@ -99,7 +99,7 @@ final class SitePolicy {
                     + patches.allowed());
         }
         if (flagged.isEmpty()) {
-            violations.add("the site's run flags contradict its other settings");
+            violations.add("the site's run file contradicts its other settings");
         }
         if (!violations.isEmpty()) {
             throw new CodedException(
