@@ -1,7 +1,6 @@
 package org.asyndgan.bench;
 
 import java.io.IOException;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.asyndgan.command.Asyndgan;
 import picocli.CommandLine;
@@ -25,12 +24,11 @@ public final class Bench implements Runnable {
 
     /** Runs one command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
-        Locale.setDefault(Locale.ROOT); // as in Asyndgan.main
-        System.exit(commandLine().execute(arguments));
+        Asyndgan.exitAfter(Bench::commandLine, arguments);
     }
 
     public static CommandLine commandLine() {
-        return Asyndgan.commandLine(new Bench()).setUnmatchedOptionsArePositionalParams(true);
+        return Asyndgan.complete(new CommandLine(new Bench())).setUnmatchedOptionsArePositionalParams(true);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.command.Asyndgan;
+import org.asyndgan.experiment.Experiments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ class DocsTest {
     private static final Map<String, String> TYPES = types();
 
     private final CommandLine product = Asyndgan.commandLine();
+    private final CommandLine experiments = Experiments.commandLine();
     private final CommandLine bench = Bench.commandLine();
 
     static List<Path> pages() {
@@ -144,6 +146,8 @@ class DocsTest {
         Optional<CommandLine> command = name.equals("bench")
                 ? Optional.of(bench)
                 : Optional.ofNullable(product.getSubcommands().get(name))
+                        .or(() ->
+                                Optional.ofNullable(experiments.getSubcommands().get(name)))
                         .or(() -> Optional.ofNullable(bench.getSubcommands().get(name)));
         for (String word : rest.strip().split("\\s+", -1)) {
             command = command.map(outer -> outer.getSubcommands().getOrDefault(word, outer));
@@ -155,7 +159,7 @@ class DocsTest {
     @MethodSource("pages")
     void flagsBelongToSomeCommand(Path page) {
         Set<String> known = new TreeSet<>(FOREIGN_FLAGS);
-        Stream.of(product, bench).forEach(root -> addFlags(root, known));
+        Stream.of(product, experiments, bench).forEach(root -> addFlags(root, known));
         List<String> gone = new ArrayList<>();
         for (MatchResult code : all(CODE, CODE_BLOCK.matcher(read(page)).replaceAll(""))) {
             all(FLAG, code.group(1)).stream()

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.JvmErrors;
@@ -33,6 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  ./asyndgan demo                         train on sample data in a few minutes",
             "  ./asyndgan train --data DIR --run NAME  the same on your own images",
             "  ./asyndgan COMMAND --help               options and an example for a command",
+            "  ./asyndgan experiment --help            comparisons with baselines, in a source checkout",
             "  ./asyndgan bench --help                 benchmarks and a crash-recovery soak test"
         })
 public final class Asyndgan implements Runnable {
@@ -44,15 +46,20 @@ public final class Asyndgan implements Runnable {
 
     /** Runs one command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
+        exitAfter(() -> commandLine(arguments), arguments);
+    }
+
+    /** Runs a command line as {@link #main} does. */
+    public static void exitAfter(Supplier<CommandLine> command, String... arguments) {
         // Keeps case conversion in libraries independent of the user's locale (the Turkish dotless i).
         Locale.setDefault(Locale.ROOT);
-        System.exit(run(arguments));
+        System.exit(run(command, arguments));
     }
 
     /** Runs the command, and reports the linkage and out-of-memory errors that picocli does not catch. */
-    private static int run(String... arguments) {
+    private static int run(Supplier<CommandLine> command, String... arguments) {
         try {
-            return commandLine(arguments).execute(arguments);
+            return command.get().execute(arguments);
         } catch (LinkageError | OutOfMemoryError e) {
             return reportFailure(e, System.err::println);
         }
@@ -74,12 +81,8 @@ public final class Asyndgan implements Runnable {
         return complete(root);
     }
 
-    /** Builds a command line for another root command, with the same common options and error handling. */
-    public static CommandLine commandLine(Runnable root) {
-        return complete(new CommandLine(root));
-    }
-
-    private static CommandLine complete(CommandLine root) {
+    /** Adds the common options and error handling to a root command. */
+    public static CommandLine complete(CommandLine root) {
         addCommonOptions(root);
         return root.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Asyndgan::reportUsageError)

@@ -35,10 +35,8 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(ReplayCommand.class, "verify a run from its log"),
                             new Entry(DeadLettersCommand.class, "list rejected records"))),
             new CommandGroup(
-                    "Research and tools",
+                    "Tools",
                     List.of(
-                            new Entry(ExperimentCommand.class, "compare AsynDGAN with baselines"),
-                            new Entry(GaussiansCommand.class, "run the paper's toy problem"),
                             new Entry(ImportCommand.class, "convert the paper's HDF5 files"),
                             new Entry(ExportCommand.class, "write weights as safetensors"),
                             new Entry(CompletionCommand.class, "print a shell completion script"))));

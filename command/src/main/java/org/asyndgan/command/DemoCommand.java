@@ -58,7 +58,7 @@ public final class DemoCommand implements Callable<Integer> {
         return settings(data(), overrides, folder);
     }
 
-    static RunSettings settings(Path samples, Map<String, Object> overrides, RunFolder folder) {
+    public static RunSettings settings(Path samples, Map<String, Object> overrides, RunFolder folder) {
         Map<String, Object> given = new HashMap<>(SHORT_RUN);
         given.putAll(overrides);
         LocalSettings local = new LocalSettings(samples.toString(), List.of(), false, Map.of());

@@ -17,11 +17,10 @@ import org.asyndgan.command.report.SyntheticFolder;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.experiment.Comparison;
-import org.asyndgan.experiment.Experiment;
-import org.asyndgan.experiment.ExperimentSettings;
-import org.asyndgan.experiment.ResultFolder;
-import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.evaluation.Comparison;
+import org.asyndgan.evaluation.ExperimentSettings;
+import org.asyndgan.evaluation.ResultFolder;
+import org.asyndgan.evaluation.TrainingSet;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.WarningCode;
@@ -129,7 +128,7 @@ public final class EvaluateCommand implements Runnable {
         }
         RunSettings run = steps == null ? dataset.run() : dataset.run().with("segmentation.steps", steps);
         DatasetFolder own = DatasetFolder.open(data).with(labels.mapping()).numberedAs(run.classTable());
-        own.sites().forEach(Experiment::requireDisjointPatients);
+        own.sites().forEach(Comparison::requireDisjointPatients);
         if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
             dataset.requireSameClasses(own);
         }

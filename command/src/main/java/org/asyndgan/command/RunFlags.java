@@ -32,7 +32,7 @@ public final class RunFlags {
     private static final List<String> PRESETS = List.of("private", "paper-brain", "paper-nuclei");
 
     /** The settings that {@code train} and {@code experiment} derive from the data. */
-    static final List<String> FROM_DATA = Stream.of(
+    public static final List<String> FROM_DATA = Stream.of(
                     "channels",
                     "labels",
                     "classNames",

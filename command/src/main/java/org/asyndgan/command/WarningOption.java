@@ -11,7 +11,7 @@ public final class WarningOption {
     @Option(names = "--accept", paramLabel = "CODE", split = ",", description = WarningCode.HELP)
     private List<String> codes = List.of();
 
-    Set<WarningCode> accepted() {
+    public Set<WarningCode> accepted() {
         return WarningCode.parse(codes);
     }
 }

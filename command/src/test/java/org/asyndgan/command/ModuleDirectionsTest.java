@@ -49,7 +49,7 @@ class ModuleDirectionsTest {
             .because("kits and rights are made before any worker runs");
 
     @ArchTest
-    static final ArchRule experiment = knowsNone("experiment", "org.asyndgan.transport..", "org.asyndgan.command..")
+    static final ArchRule evaluation = knowsNone("evaluation", "org.asyndgan.transport..", "org.asyndgan.command..")
             .because("comparisons run in one process");
 
     @ArchTest

@@ -16,18 +16,19 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.command.progress.Screen;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.generator.References;
+import org.asyndgan.core.memory.InProcessRun;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.experiment.InProcessTraining;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
+import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,10 +167,7 @@ class ReferenceOptionTest {
     private List<TrainingSample> generate() {
         RunSettings run = pinned(RUN);
         SiteDataset images = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
-        try (var training = new InProcessTraining(run, References.of(run, Optional.of(scans)), List.of(images));
-                Screen screen = Screen.open()) {
-            return training.finish(screen);
-        }
+        return train(run, List.of(LocalSite.of(run, images)));
     }
 
     /** The second site shares either both bodies and statistics, or neither. */
@@ -185,10 +183,23 @@ class ReferenceOptionTest {
                                 : SharedMasks.of(run, second.withoutBody(), secret))
                 .map(masks -> LocalSite.of(run, masks, secret, Optional.empty()))
                 .toList();
+        return train(run, sites);
+    }
+
+    private List<TrainingSample> train(RunSettings run, List<LocalSite> sites) {
         References references = References.of(run, Optional.of(scans));
-        try (var training = new InProcessTraining(run, references, CentralGenerator.network(run), sites, Map.of());
-                Screen screen = Screen.open()) {
-            return training.finish(screen);
+        try (Network network = CentralGenerator.network(run)) {
+            var loops = new InProcessRun(
+                    CentralGenerator.of(run, network, Optional.empty(), references),
+                    sites.stream().map(LocalSite::discriminator).toList(),
+                    Map.of(),
+                    new GeneratorObserver() {});
+            loops.runTo(run.steps());
+            return loops.publishSamples().stream()
+                    .map(sample -> sample.toTrainingSample().inEightBits())
+                    .toList();
+        } finally {
+            sites.forEach(LocalSite::close);
         }
     }
 

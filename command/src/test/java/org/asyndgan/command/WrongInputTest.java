@@ -132,17 +132,6 @@ class WrongInputTest {
     }
 
     @Test
-    void changesOfPairsThatNobodyKnows() {
-        assertThat(run(
-                                "experiment",
-                                "--data=" + data,
-                                "--out=" + folder.resolve("out"),
-                                "--segmentation-augmentation=spin=3@0.2")
-                        .error())
-                .contains("spin=3@0.2", "strong, none");
-    }
-
-    @Test
     void anAddressOfTheProxyWithoutAPort() {
         for (String listen : List.of("8443", "0.0.0.0:https", "0.0.0.0:70000", ":8443")) {
             assertThat(run("registry-proxy", "--kit=" + folder, "--registry=http://127.0.0.1:1", "--listen=" + listen))
@@ -166,16 +155,6 @@ class WrongInputTest {
     }
 
     @Test
-    void aPlaceForThePageOfTheGaussiansThatCannotBeOne() throws IOException {
-        Path file = Files.writeString(folder.resolve("file"), "in the way");
-
-        assertThat(run("gaussians", "--steps=1", "--out=" + file.resolve("gaussians")))
-                .isEqualTo(failure("File " + file.resolve("gaussians/gaussians.json")
-                        + " cannot be written: Not a directory. Free space or fix the folder's permissions, and repeat"
-                        + " the command. (ADG-624)"));
-    }
-
-    @Test
     void aLivePageThatIsLeftOutAndOpened() {
         assertReported(train(data, "--no-live", "--open"), 1, "--open", "--no-live");
         assertReported(train(data, "--live-port=70000"), 1, "--live-port 70000", "65535");
@@ -191,13 +170,6 @@ class WrongInputTest {
         Files.move(data.resolve("north"), data.resolve("all"));
 
         assertReported(train(data), 1, "Site all", "--no-baselines", "ADG-218");
-        assertReported(run("experiment", "--data=" + data, "--out=" + folder.resolve("out")), 1, "Site all", "ADG-218");
-    }
-
-    @Test
-    void noSeedAtAll() {
-        assertThat(run("experiment", "--data=" + data, "--out=" + folder.resolve("out"), "--seeds=0"))
-                .isEqualTo(failure("--seeds 0 must be 1 or more"));
     }
 
     private Told train(Path from, String... more) {

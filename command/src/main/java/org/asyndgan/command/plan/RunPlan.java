@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorAugmentation;
-import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.evaluation.TrainingSet;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
-import org.asyndgan.experiment.ExperimentObserver;
+import org.asyndgan.evaluation.ExperimentObserver;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
 

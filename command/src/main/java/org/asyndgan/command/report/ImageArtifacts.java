@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.EvenlySpaced;
-import org.asyndgan.experiment.TextTable;
+import org.asyndgan.evaluation.TextTable;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.metric.GridPattern;
 import org.asyndgan.imaging.metric.Variety;

@@ -7,11 +7,11 @@ import org.asyndgan.command.plan.RunForecast;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.command.report.RunReport.GanSummary;
 import org.asyndgan.command.report.RunReport.SiteTraffic;
-import org.asyndgan.experiment.Html;
-import org.asyndgan.experiment.LineChart;
-import org.asyndgan.experiment.LineChart.Curve;
-import org.asyndgan.experiment.ScoreTable;
-import org.asyndgan.experiment.TextTable;
+import org.asyndgan.evaluation.Html;
+import org.asyndgan.evaluation.LineChart;
+import org.asyndgan.evaluation.LineChart.Curve;
+import org.asyndgan.evaluation.ScoreTable;
+import org.asyndgan.evaluation.TextTable;
 
 /** Renders the report as a self-contained HTML page. */
 final class ReportPage {

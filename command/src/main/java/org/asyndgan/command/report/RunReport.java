@@ -19,7 +19,7 @@ import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.experiment.Utility;
+import org.asyndgan.evaluation.Utility;
 
 /**
  * The results of a finished run, as stored in {@code report.json}.

@@ -1,12 +1,15 @@
 package org.asyndgan.command.report;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.experiment.TestScores;
+import org.asyndgan.imaging.metric.ConfusionMatrix;
+import org.asyndgan.imaging.metric.ObjectMetrics;
+import org.asyndgan.imaging.metric.PatientScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /** Made-up reports of three sites. */
@@ -20,7 +23,17 @@ final class Reports {
     private Reports() {}
 
     static UNetScore uNet(String name, double dice) {
-        return TestScores.uNet(name, dice, dice);
+        List<PatientScore> five = patients(dice, dice, dice, dice, dice);
+        return UNetScore.of(name, 96, Map.of("mercy", five, "st-mary", five));
+    }
+
+    static List<PatientScore> patients(double... dice) {
+        return Arrays.stream(dice)
+                .mapToLong(one -> Math.round(1000 * one))
+                .mapToObj(hits -> new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000))
+                .map(pixels -> new PatientScore.Result(pixels, 6.25, new ObjectMetrics(0.8, 0.7)))
+                .map(result -> new PatientScore(Map.of("255", result), 1))
+                .toList();
     }
 
     static SegmentationScore score(double dice, Map<String, SegmentationScore> classes) {

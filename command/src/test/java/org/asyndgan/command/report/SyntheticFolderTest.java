@@ -26,7 +26,6 @@ import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.experiment.TestScores;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.mask.MaskComparison;
@@ -156,7 +155,7 @@ class SyntheticFolderTest {
 
     @Test
     void withholdsScoresFromWhichAPatientsCouldBeDerived() {
-        var patients = Map.of("a", TestScores.patients(0.123), "b", TestScores.patients(0.9, 0.9, 0.9));
+        var patients = Map.of("a", Reports.patients(0.123), "b", Reports.patients(0.9, 0.9, 0.9));
         var first = TestSamples.sample(PICTURES, 0, 1, ORIGIN);
         var twoSites = List.of(UNetScore.of("asyndgan", 1, patients), UNetScore.of("real-b", 1, patients));
         var onePatient = List.of(UNetScore.of("asyndgan", 1, Map.of("a", patients.get("a"))));

@@ -1,0 +1,15 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.3.0-SNAPSHOT</version></parent>
+  <artifactId>privacy-audit</artifactId>
+  <name>AsynDGAN privacy-audit</name>
+  <description>Membership inference and reconstruction attacks on a finished run</description>
+
+  <dependencies>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>evaluation</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
+  </dependencies>
+</project>
