@@ -1,6 +1,6 @@
 package org.asyndgan.base;
 
-/** The codes of all expected errors. docs/troubles.md has one section per code, and a test compares the two. */
+/** The codes of all expected errors. docs/troubleshooting.md has one section per code, and a test compares the two. */
 public enum ErrorCode {
     // Kafka and the schema registry
     BROKER_UNREACHABLE(101),

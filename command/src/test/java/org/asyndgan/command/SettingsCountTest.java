@@ -38,16 +38,18 @@ class SettingsCountTest {
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
     void partiesHave30AndTheirProcesses11() {
-        Set<String> names = new ClassFileImporter()
+        Set<String> names = properties().map(RecordComponent::getName).collect(Collectors.toSet());
+
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(30 + 11);
+    }
+
+    static Stream<RecordComponent> properties() {
+        return new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(location -> location.contains("Properties.class"))
                         .importPackages("org.asyndgan")
                         .stream()
                         .filter(type -> type.isAnnotatedWith(ConfigurationProperties.class))
-                        .flatMap(type -> Stream.of(type.reflect().getRecordComponents()))
-                        .map(RecordComponent::getName)
-                        .collect(Collectors.toSet());
-
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(30 + 11);
+                        .flatMap(type -> Stream.of(type.reflect().getRecordComponents()));
     }
 }

@@ -13,7 +13,7 @@ class TroublesPageTest {
 
     @Test
     void hasExactlyOneSectionPerErrorCode() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../docs/troubles.md")))
+        assertThat(Files.readAllLines(Path.of("../docs/troubleshooting.md")))
                 .filteredOn(line -> line.startsWith("### ADG-"))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(ErrorCode.values()).map(code -> "### " + code).toList());

@@ -131,7 +131,7 @@ final class SiteScanner {
         String only = " in a supported format, only " + entry.getFileName();
         if (Files.isDirectory(entry) && Listing.all(entry).stream().anyMatch(SiteFolder::isImage)) {
             return only + ", a folder of pictures. Stack slices into one volume, " + entry.getFileName()
-                    + ".nii.gz, as docs/troubles.md shows under ADG-204, and check it with inspect --sheet."
+                    + ".nii.gz, as docs/troubleshooting.md shows under ADG-204, and check it with inspect --sheet."
                     + " Otherwise use one picture per case, without subfolders.";
         }
         return only + ". Convert it to " + ScanFiles.FORMATS + ".";
