@@ -28,7 +28,7 @@ final class EngineOption {
         command.addOption(OptionSpec.builder("--device")
                 .type(String.class)
                 .paramLabel("KIND")
-                .description("Device of the torch engine: cpu or cuda (cpu).")
+                .description("Device: cpu or cuda (cpu).")
                 .converters(text -> chosen(Engine.DEVICE, text, DEVICES))
                 .build());
     }

@@ -35,6 +35,7 @@ class LauncherScriptTest {
         "Linux,  x86_64,  '',                           none",
         "Linux,  x86_64,  --engine torch,               -Ptorch",
         "Linux,  x86_64,  --engine=torch --device=cuda, -Ptorch-gpu",
+        "Linux,  x86_64,  --engine=nd4j --device=cuda,  -Pcuda",
         "Darwin, x86_64,  '',                           none",
         "Darwin, arm64,   '',                           -Ptorch",
         "Linux,  aarch64, '',                           none",
@@ -54,14 +55,14 @@ class LauncherScriptTest {
     @ParameterizedTest
     @CsvSource({
         "Linux,  aarch64, --engine torch --device cpu",
-        "Linux,  x86_64,  --engine nd4j --device cuda",
+        "Linux,  aarch64, --engine nd4j --device cuda",
         "Darwin, arm64,   --engine torch --device cuda",
         "SunOS,  sparc,   --engine nd4j --device cpu",
     })
     void refusesWhatTheMachineHasNoBuildFor(String system, String machine, String options) throws Exception {
         assertThat(run(system, machine, options))
                 .isEqualTo("There is no build of " + options + " for " + system + "-" + machine
-                        + ". Use nd4j with cpu (Linux, macOS), torch with cpu (x86-64 Linux, Apple silicon) or torch"
+                        + ". Use nd4j with cpu (Linux, macOS), torch with cpu (x86-64 Linux, Apple silicon) or either"
                         + " with cuda (x86-64 Linux).");
     }
 

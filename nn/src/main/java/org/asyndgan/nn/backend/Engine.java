@@ -6,6 +6,7 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.nn.kernel.NativeLibrary;
 import org.asyndgan.nn.kernel.Threads;
 
 /**
@@ -48,7 +49,7 @@ public final class Engine {
             throw refused("The device must be cpu or cuda, not " + device + "; set asyndgan.engine.device (--device).");
         }
         if (name.equals(Nd4jBackend.NAME)) {
-            requireCpu(device);
+            requireDevice(device);
             backend = new Nd4jBackend();
             return;
         }
@@ -68,10 +69,10 @@ public final class Engine {
     }
 
     /** ND4J has no device option: it uses CUDA automatically if its CUDA build is on the class path. */
-    private static void requireCpu(String device) {
-        if (!device.equals(CPU)) {
-            throw refused("The engine nd4j has no device " + device + " to choose: a -Pcuda build uses an older GPU"
-                    + " automatically. Use --engine torch for a current GPU, or omit --device.");
+    private static void requireDevice(String device) {
+        if (device.equals(CUDA) && !NativeLibrary.isOnGpu()) {
+            throw refused(
+                    "ND4J found no GPU: it needs its CUDA build (-Pcuda), CUDA 11.6 and cuDNN 8.3. Use --engine torch for a current GPU, or omit --device.");
         }
     }
 

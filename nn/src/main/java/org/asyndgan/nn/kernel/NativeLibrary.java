@@ -62,7 +62,7 @@ public final class NativeLibrary {
     }
 
     /** Whether convolutions run on a GPU, in which case their operands are copied to and from the device. */
-    static boolean isOnGpu() {
+    public static boolean isOnGpu() {
         return Native.ON_GPU;
     }
 

@@ -28,7 +28,6 @@ class EngineTest {
     void refusesADeviceThatNd4jCannotChoose() {
         assertThatThrownBy(() -> Engine.use("nd4j", "cuda"))
                 .isInstanceOf(CodedException.class)
-                .hasMessage("The engine nd4j has no device cuda to choose: a -Pcuda build uses an older GPU"
-                        + " automatically. Use --engine torch for a current GPU, or omit --device. (ADG-638)");
+                .hasMessageContainingAll("ND4J found no GPU", "--engine torch", "ADG-638");
     }
 }
