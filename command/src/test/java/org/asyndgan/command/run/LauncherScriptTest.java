@@ -46,7 +46,7 @@ class LauncherScriptTest {
         List<String> asked =
                 List.of(Files.readString(clone.resolve("asked")).strip().split(" +"));
         assertThat(asked.stream()
-                        .filter(word -> word.startsWith("-Ptorch"))
+                        .filter(word -> word.matches("-P(torch.*|cuda)"))
                         .findFirst()
                         .orElse("none"))
                 .isEqualTo(profile);

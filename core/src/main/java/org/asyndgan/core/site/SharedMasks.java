@@ -92,7 +92,7 @@ public final class SharedMasks {
                 int first = dataset.firstSlice(caseIndex);
                 long window = seed.at((long) first * viewsPerCase + view).value();
                 LabelMap mask = dataset.mask(caseIndex, window);
-                Unlabelled open = unknownToGan(dataset.unlabelled(caseIndex, window, whole()), mask);
+                Unlabelled open = unknownToGan(dataset.unlabelled(caseIndex, window, whole(mask)), mask);
                 Crop patch = annotatedPatch(mask, open, seed.at("patch").at(number));
                 addToTotals(mask, patch);
                 // Further views would show the centre the same volume again.
@@ -114,8 +114,8 @@ public final class SharedMasks {
         this.packedBytes = masks.packedBytes;
     }
 
-    private Crop whole() {
-        return new Crop(0, 0, run.image().size());
+    private static Crop whole(LabelMap mask) {
+        return new Crop(0, 0, mask.height());
     }
 
     /** Marks all pixels of a real sample as unknown that the GAN must not learn from. */
@@ -273,20 +273,14 @@ public final class SharedMasks {
         List<String> ids = ids();
         return new LazyList<>(ids.size(), i -> {
             View view = views.get(ids.get(i));
-            return new SharedMask(
-                    site,
-                    ids.get(i),
-                    dataset.mask(view.caseIndex(), view.seed()),
-                    view.patch(),
-                    view.slice(),
-                    incompleteClasses(view));
+            LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
+            return new SharedMask(site, ids.get(i), mask, view.patch(), view.slice(), incompleteClasses(view, mask));
         });
     }
 
-    private Set<Integer> incompleteClasses(View view) {
-        Unlabelled open = dataset.unlabelled(view.caseIndex(), view.seed(), whole());
-        boolean isCut = open.unknownPixels()
-                > MAX_UNKNOWN * run.image().size() * run.image().size();
+    private Set<Integer> incompleteClasses(View view, LabelMap mask) {
+        Unlabelled open = dataset.unlabelled(view.caseIndex(), view.seed(), whole(mask));
+        boolean isCut = open.unknownPixels() > MAX_UNKNOWN * mask.size();
         return IntStream.range(1, run.image().labels().size())
                 .filter(k -> isCut || open.hosts().containsKey(k))
                 .mapToObj(k -> run.image().body() ? k + BodyMask.BODY : k)

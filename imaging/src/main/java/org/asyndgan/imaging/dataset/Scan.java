@@ -100,7 +100,7 @@ public final class Scan {
                 .toList();
         if (constant.size() < channels.size()) {
             constant.forEach(number -> constantChannels.add(nameOf(number)));
-            constant.forEach(channels::remove);
+            channels.keySet().removeAll(constant);
         }
     }
 
