@@ -107,6 +107,38 @@ class PartialLabelsTest {
     }
 
     @Test
+    void aNamedClassThatASiteLacksGetsOneWarningUntilItIsDeclared() throws IOException {
+        write("a", ORGANS, (patient, x, z, organ) -> organ == SPLEEN ? organ : 0);
+        write("b", ORGANS, LIVER_ONLY);
+
+        open("a:1=unlabelled");
+        assertThat(Inspection.of(folder, DatasetSummary.of(folder)).warnings())
+                .extracting(Warning::code)
+                .containsOnlyOnce(WarningCode.ABSENT_CLASS)
+                .doesNotContain(WarningCode.UNUSED_CLASS);
+        assertThat(open("")).extracting(Warning::code).containsOnly(WarningCode.ABSENT_CLASS);
+    }
+
+    @Test
+    void emptyLabelsAmongCasesWithSeveralOrgansAreNotHealthyPatients() throws IOException {
+        write("a", ORGANS, (patient, x, z, organ) -> patient < 1 ? 0 : organ);
+
+        assertThat(followAdvice(WarningCode.INCOMPLETE_CASES)).isEqualTo("a:1=unlabelled,a:2=unlabelled");
+    }
+
+    @Test
+    void aValueThatMarksWhatWasSkippedIsNotAClass() throws IOException {
+        write("a", ORGANS + ", \"todo\": 3", (patient, x, z, organ) -> z % 4 == 0 ? organ : IGNORE);
+        assertThat(followAdvice(WarningCode.SPARSE_SLICES)).isEqualTo("a:3=ignore");
+
+        write("a", ORGANS + ", \"todo\": 3", (patient, x, z, organ) -> z < 7 ? organ : IGNORE);
+        assertThat(followAdvice(WarningCode.VOID_LABEL)).isEqualTo("a:3=ignore");
+
+        write("a", ORGANS + ", \"Unlabeled\": 3", (patient, x, z, organ) -> x < 28 ? organ : IGNORE);
+        assertThat(followAdvice(WarningCode.VOID_LABEL)).isEqualTo("a:3=ignore");
+    }
+
+    @Test
     void aClassCanBeUnlabelledInSomeCases() throws IOException {
         write("a", ORGANS, (patient, x, z, organ) -> patient < 2 && organ == SPLEEN ? 0 : organ);
 

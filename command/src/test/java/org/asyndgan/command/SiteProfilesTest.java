@@ -34,6 +34,7 @@ import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
@@ -122,6 +123,67 @@ class SiteProfilesTest {
                 profile("b", declaration).toString(),
                 "--out=" + folder.resolve("run.json"));
         assertThat(folder.resolve("run.json")).content().contains("\"siteCode\" : 0");
+    }
+
+    @Test
+    void adviceOnSwappedLabelsIncludesTheMappingInUse() throws IOException {
+        new Site().write("a", "c");
+        labelled("0517").write("b");
+        String inUse = "--label-map=b:5=2,b:7=3";
+
+        String rules = advice(inspect(inUse), "--label-map");
+
+        assertThat(inspect(rules)).doesNotContain("differs", "--accept");
+        assertThat(refusal(planOf(profile("a"), profile("b", inUse), profile("c"))))
+                .contains(rules.replaceFirst("=", " "));
+    }
+
+    @Test
+    void adviceOnDisjointValuesCoversAllClasses() throws IOException {
+        new Site().write("a");
+        labelled("0567").write("b");
+
+        assertThat(inspect(advice(inspect(), "--label-map"))).doesNotContain("differs", "--accept");
+    }
+
+    @Test
+    void planGivesTheRulesThatNumberStructuresAlike() throws IOException {
+        Site site = new Site();
+        site.structures = Map.of("liver", 2, "spleen", 3);
+        site.write("a");
+        site.structures = Map.of("Spleen", 3);
+        site.write("b");
+
+        String report = refusal(plan("a", "b"));
+        assertThat(report).contains("[class-names]").doesNotContain("differs", "absent-class");
+        String renumber = advice(report, "--label-map");
+        String declare = advice(refusal(planOf(profile("a"), profile("b", renumber))), "--label-map");
+        said(planOf(profile("a"), profile("b", renumber, declare)));
+
+        assertThat(List.of(renumber, declare)).containsExactly("--label-map=b:1=2", "--label-map=b:1=unlabelled");
+    }
+
+    @Test
+    void sitesWithOneOrganEachAreGivenDifferentValues() throws IOException {
+        Site site = new Site();
+        site.structures = Map.of("liver", 2);
+        site.write("a");
+        site.structures = Map.of("spleen", 3);
+        site.write("b");
+
+        assertThat(advice(refusal(plan("a", "b")), "--label-map")).isEqualTo("--label-map=b:1=2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theGeneratorWarnsIfNoSiteTeachesTheBackground(boolean isMixed) throws IOException {
+        labelled("0100").write("a");
+        labelled("0020").write("b");
+        RunSettings run = settings().with("image.mixedBackground", isMixed);
+
+        assertThat(generatorWarnings(run, LabelMapping.parse(List.of("1=unlabelled", "2=unlabelled")), true))
+                .hasSize(isMixed ? 0 : 1)
+                .allMatch(warning -> warning.text().contains("--image-mixed-background"));
     }
 
     @Test
@@ -338,9 +400,13 @@ class SiteProfilesTest {
     }
 
     private List<Warning> generatorWarnings(boolean sharesAll) {
-        RunSettings run = settings().with(Map.of("generator.width", 2, "discriminator.width", 2));
+        return generatorWarnings(settings(), LabelMapping.NONE, sharesAll);
+    }
+
+    private List<Warning> generatorWarnings(RunSettings planned, LabelMapping mapping, boolean sharesAll) {
+        RunSettings run = planned.with(Map.of("generator.width", 2, "discriminator.width", 2));
         List<LocalSite> sites = new ArrayList<>();
-        for (SiteFolder site : DatasetFolder.open(data()).sites()) {
+        for (SiteFolder site : DatasetFolder.open(data()).with(mapping).sites()) {
             SharedMasks masks =
                     SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[32]);
             sites.add(LocalSite.of(
@@ -423,6 +489,11 @@ class SiteProfilesTest {
                 .toArray(String[]::new);
     }
 
+    private String[] planOf(Path... profiles) {
+        return Stream.concat(Stream.of(plan()), Stream.of(profiles).map(Path::toString))
+                .toArray(String[]::new);
+    }
+
     private RunSettings planned(String... sitesAndFlags) throws IOException {
         said(plan(sitesAndFlags));
         return RunSettings.fromJson(Files.readString(folder.resolve("run.json")));
@@ -459,6 +530,9 @@ class SiteProfilesTest {
         /** The label values of the background and the organs, one digit each. */
         String values = "0123";
 
+        /** The tissue of each structure, for labels with one file per structure. */
+        Map<String, Integer> structures = Map.of();
+
         void write(String... sites) throws IOException {
             for (String site : sites) {
                 for (int i = 0; i < 6; i++) {
@@ -487,6 +561,13 @@ class SiteProfilesTest {
                 List<Integer> look = channels.get(c);
                 TestVolume.of(size, spacing, (x, y, z) -> look.get(anatomy.applyAsInt(x, y)))
                         .write(data().resolve(site + "/images/person" + number + "_000" + c + ".nii"));
+            }
+            for (Map.Entry<String, Integer> one : structures.entrySet()) {
+                TestVolume.of(size, spacing, (x, y, z) -> anatomy.applyAsInt(x, y) == one.getValue() ? 1 : 0)
+                        .write(data().resolve(site + "/labels/person" + number + "/" + one.getKey() + ".nii"));
+            }
+            if (!structures.isEmpty()) {
+                return;
             }
             TestVolume.of(size, spacing, (x, y, z) -> values.charAt(Math.max(0, anatomy.applyAsInt(x, y) - 1)) - '0')
                     .write(data().resolve(site + "/labels/person" + number + ".nii"));

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
@@ -44,17 +47,36 @@ final class MemberComparison {
         List<SiteId> trusted = members.keySet().stream()
                 .filter(site -> members.get(site).isTrusted())
                 .toList();
-        if (trusted.equals(compared) || members.size() < 2) {
+        if (trusted.equals(compared)) {
             return;
         }
         compared = trusted;
         var comparison = new SiteComparison(run.classTable().names());
+        List<List<SharedCase>> shared = new ArrayList<>();
         for (SiteId site : trusted) {
             if (members.get(site).status().allowsUse()) {
                 comparison.add(site.slug(), measured.computeIfAbsent(site, this::measure));
+                shared.add(generator.masks().singles(site));
             }
         }
-        observer.sitesCompared(comparison.warnings());
+        List<Warning> warnings = new ArrayList<>(comparison.warnings());
+        if (!run.image().mixedBackground() && allHideClasses(LazyList.concat(shared))) {
+            warnings.add(
+                    new Warning(
+                            WarningCode.UNTRAINED_BACKGROUND,
+                            "No site so far has a case with all classes, so the generator does not learn the background that hides the unlabelled ones."
+                                    + " Unless such a site will join, start a new run with --image-mixed-background, as `asyndgan plan` would."));
+        }
+        if (members.size() > 1 || !warnings.isEmpty()) {
+            observer.sitesCompared(warnings);
+        }
+    }
+
+    /** If all its classes are incomplete, a case may only have ignored pixels, beside which the background is learned. */
+    private boolean allHideClasses(List<SharedCase> cases) {
+        int classes = run.image().labels().size() - 1;
+        return cases.stream().noneMatch(one -> one.incomplete().isEmpty())
+                && cases.stream().anyMatch(one -> one.incomplete().cardinality() < classes);
     }
 
     private Map<Integer, ClassProfile> measure(SiteId site) {

@@ -74,12 +74,25 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         return disagree(named, ofSite);
     }
 
+    /** Whether a site has the class of this value under another value. */
+    public boolean hasOtherValue(int value, Map<Integer, String> ofSite) {
+        List<Integer> own = ofSite.keySet().stream()
+                .filter(other ->
+                        other > 0 && names.containsKey(value) && areOneClass(names.get(value), ofSite.get(other)))
+                .toList();
+        return !own.isEmpty() && !own.contains(value);
+    }
+
     /** Whether a name has two values, or a value other than the background has unrelated names. */
     public static boolean disagree(Map<Integer, String> one, Map<Integer, String> other) {
         return one.keySet().stream().anyMatch(a -> other.keySet().stream().anyMatch(b -> {
-            boolean isShared = !Collections.disjoint(keys(one.get(a)), keys(other.get(b)));
+            boolean isShared = areOneClass(one.get(a), other.get(b));
             return a.equals(b) ? a > 0 && !isShared : isShared && !one.get(a).equals(other.get(a));
         }));
+    }
+
+    public static boolean areOneClass(String name, String other) {
+        return !Collections.disjoint(keys(name), keys(other));
     }
 
     /** Splits the name of classes that a label mapping has merged. */

@@ -15,12 +15,18 @@ import org.asyndgan.imaging.image.RawImage;
  *
  * @param sizes the size of each label value above 0 that occurs, in mm³ or pixels
  * @param sparse the values that seem to be drawn on only some slices, although the others count as annotated
+ * @param filling the values that fill a whole slice of a volume that also has background and another class
  * @param unlabelled the values that are declared as not annotated in this case
  * @param annotatedSlices the number of slices with any known pixel
  * @param unknown the fraction of unknown pixels in those slices
  */
 public record LabelCoverage(
-        Map<Integer, Double> sizes, Set<Integer> sparse, Set<Integer> unlabelled, int annotatedSlices, double unknown) {
+        Map<Integer, Double> sizes,
+        Set<Integer> sparse,
+        Set<Integer> filling,
+        Set<Integer> unlabelled,
+        int annotatedSlices,
+        double unknown) {
 
     /** A structure that is this many slice distances wide, and this many pixels, would reach the next slice. */
     private static final int WIDE_IN_SLICES = 4;
@@ -30,6 +36,7 @@ public record LabelCoverage(
     public LabelCoverage {
         sizes = Map.copyOf(sizes);
         sparse = Set.copyOf(sparse);
+        filling = Set.copyOf(filling);
         unlabelled = Set.copyOf(unlabelled);
     }
 
@@ -56,12 +63,24 @@ public record LabelCoverage(
                 }
             }
         });
+        Set<Integer> filling = new TreeSet<>();
+        for (int z = 0; z < slices && histogram[0] > 0 && sizes.size() > 1; z++) {
+            int first = label.at(z * area);
+            if (first > 0 && IntStream.range(z * area, (z + 1) * area).allMatch(p -> label.at(p) == first)) {
+                filling.add(first);
+            }
+        }
         int annotated = (int) IntStream.range(0, slices)
                 .filter(z -> loaded.ignored().nextClearBit(z * area) < (z + 1) * area)
                 .count();
         double known = label.size() - loaded.ignored().cardinality();
         return new LabelCoverage(
-                sizes, sparse, loaded.hosts().keySet(), annotated, annotated == 0 ? 0 : 1 - known / annotated / area);
+                sizes,
+                sparse,
+                filling,
+                loaded.hosts().keySet(),
+                annotated,
+                annotated == 0 ? 0 : 1 - known / annotated / area);
     }
 
     private static Map<Integer, List<DrawnSlices>> drawnByValue(RawImage label, int slices) {

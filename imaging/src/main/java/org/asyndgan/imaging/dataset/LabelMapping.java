@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.image.RawImage;
@@ -27,7 +27,8 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
     /** The name of nnU-Net's label for pixels that are not annotated. */
     public static final String IGNORE = "ignore";
 
-    private static final int IGNORED = -1;
+    /** The target of a rule that ignores its values. */
+    public static final int IGNORED = -1;
 
     private static final int MAX_VALUE = 65_535;
     private static final Pattern RULE = Pattern.compile("(?:([^:=]+):)?(\\d{1,5})(?:-(\\d{1,5}))?=(\\d{1,5}|ignore)");
@@ -90,6 +91,24 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
                 Stream.concat(Stream.of(new Rule("", value, value, IGNORED)), rules.stream())
                         .toList(),
                 partial);
+    }
+
+    /** Returns the flag that applies one site's mapping and then moves some of the resulting values, for a warning. */
+    public String adviceToMove(String site, Map<Integer, Integer> moves) {
+        IntUnaryOperator moved = value -> moves.getOrDefault(value, value);
+        List<Rule> all = new ArrayList<>();
+        rules.forEach(rule -> all.add(new Rule(site, rule.from(), rule.to(), moved.applyAsInt(rule.becomes()))));
+        moves.forEach((from, to) -> {
+            if (rules.stream().noneMatch(rule -> from >= rule.from() && from <= rule.to())) {
+                all.add(new Rule(site, from, from, to));
+            }
+        });
+        List<PartialLabels> declared = partial.stream()
+                .map(one -> new PartialLabels(
+                        site, one.kind(), moved.applyAsInt(one.value()), moved.applyAsInt(one.host())))
+                .toList();
+        return "--label-map " + new LabelMapping(all, declared)
+                + (equals(NONE) ? "" : " (instead of this site's rules, and before those for all sites)");
     }
 
     boolean declaresPartialLabels() {
@@ -158,12 +177,17 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
         return value;
     }
 
+    /** The inverse of {@link #parse}. */
+    public List<String> texts() {
+        return Stream.concat(rules.stream(), partial.stream())
+                .map(Object::toString)
+                .toList();
+    }
+
     /** Returns the rules in command-line syntax. */
     @Override
     public String toString() {
-        return Stream.concat(rules.stream(), partial.stream())
-                .map(Object::toString)
-                .collect(Collectors.joining(","));
+        return String.join(",", texts());
     }
 
     /**

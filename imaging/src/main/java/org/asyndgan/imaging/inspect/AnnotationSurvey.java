@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.LabelCoverage;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.PartialLabels;
@@ -34,6 +36,8 @@ public final class AnnotationSurvey {
     private static final double MIN_SUSPECT_FRACTION = 0.1;
 
     private static final double MAX_UNKNOWN = 0.5;
+
+    private static final Pattern MARKER = Pattern.compile("(?i)(un|not.?)(labell?ed|annotated)|ignore(d|.?label)");
 
     private final SiteFolder site;
     private final Map<CaseFiles, LabelCoverage> cases = new LinkedHashMap<>();
@@ -83,7 +87,16 @@ public final class AnnotationSurvey {
         List<Integer> undeclared = classes.values().stream()
                 .skip(1)
                 .filter(value -> !site.labelMapping().hosts().containsKey(value))
+                .filter(value -> !classes.hasOtherValue(value, site.classNames()))
                 .toList();
+        Map<Integer, String> nowhere = site.classNames();
+        nowhere.keySet().removeAll(classes.values());
+        nowhere.keySet().removeAll(site.labelMapping().hosts().keySet());
+        if (!nowhere.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.UNUSED_CLASS,
+                    "lists classes that are not trained: " + Inspection.listed(nowhere) + " occur in no label."));
+        }
         List<Integer> absent = undeclared.stream().filter(this::isAbsent).toList();
         if (!absent.isEmpty()) {
             warnings.add(warning(
@@ -92,8 +105,9 @@ public final class AnnotationSurvey {
                             + (site.cases(Split.TRAIN).isEmpty() ? "test" : "training") + " cases"
                             + howToDeclare(site.name(), absent)));
         }
+        long organs = classes.values().stream().filter(this::isOrgan).count();
         List<Integer> patchy = undeclared.stream()
-                .filter(value -> !absent.contains(value) && isPatchy(value))
+                .filter(value -> !absent.contains(value) && isPatchy(value, organs))
                 .toList();
         if (!patchy.isEmpty()) {
             warnings.add(warning(
@@ -104,7 +118,16 @@ public final class AnnotationSurvey {
         List<Integer> sparse = classes.values().stream()
                 .filter(value -> areMany(count(one -> one.sparse().contains(value))))
                 .toList();
-        if (!sparse.isEmpty()) {
+        List<Integer> markers =
+                classes.values().stream().skip(1).filter(this::isMarker).toList();
+        if (!markers.isEmpty()) {
+            warnings.add(warning(
+                    sparse.isEmpty() ? WarningCode.VOID_LABEL : WarningCode.SPARSE_SLICES,
+                    "seems to mark what is not annotated with " + names(classes, markers) + ". If so, use "
+                            + site.labelMapping()
+                                    .adviceToMove(site.name(), Map.of(markers.get(0), LabelMapping.IGNORED))
+                            + "; otherwise it is trained and scored as a class."));
+        } else if (!sparse.isEmpty()) {
             warnings.add(warning(
                     WarningCode.SPARSE_SLICES,
                     "labels " + names(classes, sparse)
@@ -127,25 +150,37 @@ public final class AnnotationSurvey {
         return warnings;
     }
 
+    private boolean isMarker(int value) {
+        boolean isNamedSo =
+                MARKER.matcher(site.classNames().getOrDefault(value, "")).matches();
+        return isNamedSo || areMany(count(one -> one.filling().contains(value)));
+    }
+
     private boolean isAbsent(int value) {
         Stream<LabelCoverage> used = site.cases(Split.TRAIN).isEmpty() ? cases.values().stream() : training();
         return used.noneMatch(one -> one.sizes().containsKey(value));
     }
 
-    private boolean isPatchy(int value) {
+    private boolean isPatchy(int value, long organs) {
         if (structures.stream().anyMatch(values -> !values.contains(value))) {
             return true;
         }
+        // An empty label may be a healthy patient's, but not if the others have several organs.
+        return isOrgan(value)
+                && areMany(count(one -> !one.sizes().containsKey(value)
+                        && one.annotatedSlices() > 0
+                        && (organs > 1 || !one.sizes().isEmpty())));
+    }
+
+    private boolean isOrgan(int value) {
         double[] sizes = cases.values().stream()
                 .filter(one -> one.sizes().containsKey(value))
                 .mapToDouble(one -> one.sizes().get(value))
                 .sorted()
                 .toArray();
-        boolean isOrgan = site.cases().get(0).scan().isVolume()
+        return site.cases().get(0).scan().isVolume()
                 && sizes.length >= MIN_ORGAN_CASES
                 && sizes[3 * sizes.length / 4] <= MAX_ORGAN_SPREAD * sizes[sizes.length / 4];
-        return isOrgan
-                && areMany(count(one -> !one.sizes().isEmpty() && !one.sizes().containsKey(value)));
     }
 
     private boolean areMany(long suspects) {

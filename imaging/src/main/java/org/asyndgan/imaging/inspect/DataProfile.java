@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -120,6 +121,41 @@ public final class DataProfile {
         Map<Integer, String> names = new TreeMap<>();
         ranked.forEach(site -> site.classNames().forEach(names::putIfAbsent));
         return names;
+    }
+
+    /** For each site, the moves of its label values after which every class name has one value of its own. */
+    Map<String, Map<Integer, Integer>> renumbering() {
+        Set<Integer> used = labelValues();
+        used.addAll(classNames().keySet());
+        Map<Integer, String> agreed = new TreeMap<>();
+        Map<String, Map<Integer, Integer>> bySite = new TreeMap<>();
+        // The site that names the most classes keeps its values.
+        Comparator<SiteProfile> order = Comparator.comparing(
+                        (SiteProfile site) -> -site.classNames().size())
+                .thenComparing(ranked::indexOf);
+        for (String site : sites.keySet().stream()
+                .sorted(Comparator.comparing(sites::get, order))
+                .toList()) {
+            Map<Integer, String> earlier = new TreeMap<>(agreed);
+            Map<Integer, Integer> moves = new TreeMap<>();
+            new TreeMap<>(sites.get(site).classNames()).tailMap(1).forEach((value, name) -> {
+                int free = IntStream.iterate(1, v -> v + 1)
+                        .filter(v -> !used.contains(v))
+                        .findFirst()
+                        .orElseThrow();
+                int target = earlier.keySet().stream()
+                        .filter(other -> ClassTable.areOneClass(name, earlier.get(other)))
+                        .min(Comparator.comparing(other -> Math.abs(other - value)))
+                        .orElse(earlier.containsKey(value) ? free : value);
+                agreed.putIfAbsent(target, name);
+                used.add(target);
+                if (target != value) {
+                    moves.put(value, target);
+                }
+            });
+            bySite.put(site, moves);
+        }
+        return bySite;
     }
 
     /** The label values that occur in each region, by name. */

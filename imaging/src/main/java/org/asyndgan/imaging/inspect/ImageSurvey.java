@@ -50,7 +50,7 @@ final class ImageSurvey {
                 partialCases,
                 patients.size(),
                 labels,
-                List.copyOf(folder.labelMapping().hosts().keySet()),
+                folder.labelMapping().texts(),
                 folder.classNames(),
                 folder.regions(),
                 List.copyOf(channelSets.values()),

@@ -105,16 +105,6 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 .collect(Collectors.joining(", "));
     }
 
-    /** The full report: summary and warnings. */
-    public List<String> all() {
-        List<String> all = new ArrayList<>(lines);
-        warnings.forEach(warning -> all.add(warning.toString()));
-        if (warnings.isEmpty()) {
-            all.add("No problems found.");
-        }
-        return all;
-    }
-
     /** The remarks and the warnings, without the summary. */
     public List<String> findings() {
         return Stream.concat(remarks.stream(), warnings.stream().map(Warning::toString))

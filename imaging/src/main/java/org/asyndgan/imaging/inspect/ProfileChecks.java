@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
@@ -29,10 +30,12 @@ public final class ProfileChecks {
     private static final int SIZE_STEP = 32;
 
     private final DataProfile data;
+    private final Map<String, Map<Integer, Integer>> renumbering;
     private final List<Warning> warnings = new ArrayList<>();
 
     private ProfileChecks(DataProfile data) {
         this.data = data;
+        this.renumbering = data.renumbering();
     }
 
     /** Returns the warnings that hold for any run. */
@@ -131,24 +134,38 @@ public final class ProfileChecks {
         SortedSet<Integer> own = new TreeSet<>(site.labels()).tailSet(1);
         SortedSet<Integer> theirs = new TreeSet<>(other.labels()).tailSet(1);
         boolean areComplete = site.partialCases() == 0 && other.partialCases() == 0;
-        if (areComplete && !own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs)) {
-            // All pairs advise the higher value, so that their rules can be combined.
-            String rule = own.last() < theirs.last()
-                    ? name + ":" + own.last() + "=" + theirs.last()
-                    : otherName + ":" + theirs.last() + "=" + own.last();
+        boolean areNamed = site.classNames().keySet().containsAll(own)
+                && other.classNames().keySet().containsAll(theirs);
+        if (areComplete && !areNamed && !own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs)) {
+            // All pairs advise the higher values, so that their rules can be combined.
+            String flag = own.last() < theirs.last()
+                    ? site.mapping().adviceToMove(name, inOrder(own, theirs))
+                    : other.mapping().adviceToMove(otherName, inOrder(theirs, own));
             warn(
                     WarningCode.LABEL_VALUES,
                     both + " have no label value above 0 in common (" + site.labels() + " and " + other.labels()
-                            + "). If they mean the same classes, remap them with --label-map, such as " + rule + ".");
+                            + "). If they mean the same classes, remap them, such as with " + flag + ".");
         }
         if (ClassTable.disagree(site.classNames(), other.classNames())) {
+            String flags = Stream.of(name, otherName)
+                    .filter(one -> !renumbering.get(one).isEmpty())
+                    .map(one -> data.sites().get(one).mapping().adviceToMove(one, renumbering.get(one)))
+                    .collect(Collectors.joining(" "));
             warn(
                     WarningCode.CLASS_NAMES,
                     both + " number their classes differently (" + Inspection.listed(site.classNames())
                             + "; and " + Inspection.listed(other.classNames())
-                            + "). Give both the same classes in a dataset.json with"
-                            + " channel_names and labels, or remap one with --label-map SITE:FROM=TO.");
+                            + "). If two names mean one class, name them alike in dataset.json or in the label files. Otherwise use "
+                            + (flags.isEmpty() ? "--label-map to drop or merge the same classes at both" : flags)
+                            + ".");
         }
+    }
+
+    private static Map<Integer, Integer> inOrder(SortedSet<Integer> from, SortedSet<Integer> to) {
+        Map<Integer, Integer> moves = new TreeMap<>();
+        var targets = to.iterator();
+        from.stream().limit(to.size()).forEach(value -> moves.put(value, targets.next()));
+        return moves;
     }
 
     private void appearance() {
@@ -156,6 +173,9 @@ public final class ProfileChecks {
         boolean hasVolumes = data.grid().hasVolumes();
         data.sites().forEach((name, site) -> {
             Map<Integer, ClassProfile> classes = site.classesIn(data.channels());
+            // At other sites, these values name other classes.
+            classes.keySet().removeAll(renumbering.get(name).keySet());
+            comparison.addMapping(name, site.mapping());
             if (hasVolumes) {
                 comparison.addGrid(name, site.grid());
             } else {
@@ -190,8 +210,9 @@ public final class ProfileChecks {
         data.sites().forEach((name, site) -> {
             List<Integer> absent = classes.values().stream()
                     .skip(1)
-                    .filter(value ->
-                            !site.labels().contains(value) && !site.unlabelled().contains(value))
+                    .filter(value -> !site.labels().contains(value)
+                            && !site.mapping().hosts().containsKey(value))
+                    .filter(value -> !classes.hasOtherValue(value, site.classNames()))
                     .toList();
             if (!absent.isEmpty()) {
                 warnings.add(new Warning(

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
 
@@ -24,6 +25,7 @@ public final class SiteComparison {
     private final Map<Integer, String> classNames;
     private final Map<String, Map<Integer, ClassProfile>> sites = new TreeMap<>();
     private final Map<String, Grid> grids = new HashMap<>();
+    private final Map<String, LabelMapping> mappings = new HashMap<>();
 
     public SiteComparison(Map<Integer, String> classNames) {
         this.classNames = classNames;
@@ -37,6 +39,10 @@ public final class SiteComparison {
 
     void addGrid(String site, Grid grid) {
         grids.put(site, grid);
+    }
+
+    void addMapping(String site, LabelMapping mapping) {
+        mappings.put(site, mapping);
     }
 
     public List<Warning> warnings() {
@@ -72,7 +78,7 @@ public final class SiteComparison {
     private List<Outlier> outliersOf(String site) {
         Map<WarningCode, Map<SitePair.Difference, List<String>>> found = new TreeMap<>();
         for (String other : sites.keySet()) {
-            var pair = new SitePair(site, sites.get(site), sites.get(other), classNames);
+            var pair = new SitePair(moves -> adviceToMove(site, moves), sites.get(site), sites.get(other), classNames);
             if (!grids.isEmpty()) {
                 pair.compareGrids(grids.get(site), grids.get(other));
             }
@@ -95,6 +101,14 @@ public final class SiteComparison {
             }
         }
         return outliers;
+    }
+
+    private String adviceToMove(String site, Map<Integer, Integer> moves) {
+        if (mappings.containsKey(site)) {
+            return mappings.get(site).adviceToMove(site, moves);
+        }
+        return LabelMapping.NONE.adviceToMove(site, moves)
+                + " (if it already maps values, `asyndgan plan` gives the combined rules)";
     }
 
     static String named(Collection<String> sites) {

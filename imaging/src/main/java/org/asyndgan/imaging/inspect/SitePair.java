@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -36,18 +37,18 @@ final class SitePair {
     private static final double OTHER_VIEW = 1.9;
     private static final int MAX_NAMED = 4;
 
-    private final String site;
+    private final Function<Map<Integer, Integer>, String> adviceToMove;
     private final Map<Integer, ClassProfile> theirs;
     private final Map<Integer, String> names;
     private final Map<WarningCode, Difference> found = new TreeMap<>();
     private Map<Integer, ClassProfile> own;
 
     SitePair(
-            String site,
+            Function<Map<Integer, Integer>, String> adviceToMove,
             Map<Integer, ClassProfile> own,
             Map<Integer, ClassProfile> theirs,
             Map<Integer, String> names) {
-        this.site = site;
+        this.adviceToMove = adviceToMove;
         this.own = own;
         this.theirs = theirs;
         this.names = names;
@@ -131,11 +132,8 @@ final class SitePair {
                 .map(value ->
                         "its value " + value + " looks like their " + SiteComparison.className(moves.get(value), names))
                 .collect(Collectors.joining(", "));
-        String rules = moves.keySet().stream()
-                .map(value -> site + ":" + value + "=" + moves.get(value))
-                .collect(Collectors.joining(","));
         boolean mayBeFlipped = turned().isPresent();
-        String text = looks + ". If its label values are swapped, use --label-map " + rules
+        String text = looks + ". If its label values are swapped, use " + adviceToMove.apply(moves)
                 + (names.isEmpty() ? "." : " and let its dataset.json name the values as they are stored.")
                 + (mayBeFlipped ? " Its images may instead be flipped." : "");
         // Paired organs fit a flip equally well. The margin prefers the warning that stops a run.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
@@ -19,7 +20,7 @@ import org.asyndgan.imaging.volume.Plane;
  *
  * @param partialCases the training cases with classes that are declared as unlabelled
  * @param labels the label values that occur, ascending
- * @param unlabelled the label values that are declared as unlabelled
+ * @param labelMap the site's rules; all label values in the profile are mapped by them
  * @param classNames by label value
  * @param regions unions of label values, by name
  * @param channelSets the distinct combinations of channels that cases have
@@ -30,7 +31,7 @@ public record SiteProfile(
         int partialCases,
         int patients,
         List<Integer> labels,
-        List<Integer> unlabelled,
+        List<String> labelMap,
         Map<Integer, String> classNames,
         Map<String, List<Integer>> regions,
         List<ChannelSet> channelSets,
@@ -69,7 +70,12 @@ public record SiteProfile(
             }
         }
         labels = List.copyOf(new TreeSet<>(labels));
-        unlabelled = List.copyOf(new TreeSet<>(unlabelled));
+        // Checked first, because the parser's message quotes the rule.
+        if (!labelMap.stream().allMatch(rule -> rule.matches("[a-z0-9=-]{1,30}"))) {
+            throw new IllegalArgumentException("labelMap must hold rules without a site");
+        }
+        labelMap = LabelMapping.parse(labelMap).texts();
+        classNames.keySet().forEach(value -> requireRange("a named label value", value, 0, 65_535));
         Map<Integer, String> names = new TreeMap<>(classNames);
         names.replaceAll((value, name) -> validName(name));
         classNames = Collections.unmodifiableMap(names);
@@ -98,7 +104,7 @@ public record SiteProfile(
                 partialCases,
                 patients,
                 labels,
-                unlabelled,
+                labelMap,
                 classNames,
                 regions,
                 channelSets,
@@ -107,6 +113,10 @@ public record SiteProfile(
                 upright,
                 laterality.shareable(),
                 common);
+    }
+
+    LabelMapping mapping() {
+        return LabelMapping.parse(labelMap);
     }
 
     /** The channels of all cases. */

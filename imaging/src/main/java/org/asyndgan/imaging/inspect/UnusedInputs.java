@@ -37,6 +37,10 @@ final class UnusedInputs {
                 isPicture
                         ? file.scan().channelNames().keySet()
                         : facts.channels().numbers());
+        if (!facts.channels().constant().isEmpty()) {
+            // A constant channel has its own warning.
+            channels.addAll(file.scan().files().keySet());
+        }
         for (String segment : facts.label().hiddenSegments()) {
             hiddenInCases.computeIfAbsent(segment, name -> new ArrayList<>()).add(file.name());
         }
@@ -59,25 +63,16 @@ final class UnusedInputs {
 
     private List<Warning> ofClasses() {
         Map<Integer, String> heldOut = new TreeMap<>();
-        Map<Integer, String> absent = new TreeMap<>(site.classNames());
-        heldOutValues.forEach(value -> heldOut.put(value, absent.getOrDefault(value, "(unnamed)")));
+        heldOutValues.forEach(value -> heldOut.put(value, site.classNames().getOrDefault(value, "(unnamed)")));
         heldOut.keySet().removeIf(value -> value == 0 || trainedValues.contains(value));
-        absent.keySet().removeIf(value -> value == 0 || trainedValues.contains(value) || heldOutValues.contains(value));
-        List<Warning> warnings = new ArrayList<>();
-        if (!heldOut.isEmpty()) {
-            warnings.add(warning(
-                    WarningCode.UNUSED_CLASS,
-                    "the classes " + Inspection.listed(heldOut)
-                            + " occur only in held-out cases, so the site does not train them."
-                            + " A split column in manifest.csv can move cases to training."));
+        if (heldOut.isEmpty()) {
+            return List.of();
         }
-        if (!absent.isEmpty()) {
-            warnings.add(warning(
-                    WarningCode.UNUSED_CLASS,
-                    "the classes " + Inspection.listed(absent)
-                            + " occur in no label, so the site does not train them."));
-        }
-        return warnings;
+        return List.of(warning(
+                WarningCode.UNUSED_CLASS,
+                "the classes " + Inspection.listed(heldOut)
+                        + " occur only in held-out cases, so the site does not train them."
+                        + " A split column in manifest.csv can move cases to training."));
     }
 
     private List<Warning> ofChannels() {

@@ -128,7 +128,7 @@ class VolumeSiteTest {
         assertThat(load(suggestedChannels()).missingChannels()).containsExactly(name);
         assertThat(profile().lacksChannels()).isTrue();
         assertThat(inspection().seriousWarnings()).isEmpty();
-        assertThat(inspection().all()).anyMatch(line -> line.contains(name + " is constant in 1 of 1"));
+        assertThat(inspection().findings()).anyMatch(line -> line.contains(name + " is constant in 1 of 1"));
     }
 
     @Test
@@ -136,7 +136,7 @@ class VolumeSiteTest {
         write(site, "p1", MR, (x, y, z) -> 0, phantom(0, 600, 900));
 
         assertThat(tissue(load(suggestedChannels()), 1).get(0)).isCloseTo(1 / 3f, within(1e-4f));
-        assertThat(inspection().all()).anyMatch(line -> line.contains("channel1 is constant"));
+        assertThat(inspection().findings()).anyMatch(line -> line.contains("channel1 is constant"));
     }
 
     @Test
@@ -146,7 +146,7 @@ class VolumeSiteTest {
         write(site, "p2", phantom(0, 600, 900), (x, y, z) -> 0);
         TestImages.text(site.resolve("manifest.csv"), "file,split", "p1,train", "p2,train");
 
-        assertThat(inspection().all())
+        assertThat(inspection().findings())
                 .anyMatch(line -> line.contains("T2 is constant in 1 of 2")
                         && line.contains("p2")
                         && line.contains("of their own"));
@@ -207,7 +207,7 @@ class VolumeSiteTest {
 
         assertThat(data.trainSize()).isEqualTo(3 * SLICES);
         assertThat(data.mask(1, 0)).isEqualTo(data.mask(1 + SLICES, 0));
-        assertThat(inspection().all().stream().anyMatch(line -> line.contains("cut as acquired")))
+        assertThat(inspection().findings().stream().anyMatch(line -> line.contains("cut as acquired")))
                 .isEqualTo(isAnotherPlane);
     }
 
@@ -513,7 +513,7 @@ class VolumeSiteTest {
             int column = 3 + i;
             write(site, "p" + i, (x, y, z) -> x == column && y == 8 && z == 2 ? 100 : CT.at(x, y, z));
         }
-        assertThat(inspection().all()).noneMatch(line -> line.contains("uplicate"));
+        assertThat(inspection().findings()).noneMatch(line -> line.contains("uplicate"));
 
         Files.copy(site.resolve("images/p0.nii"), site.resolve("images/p1.nii"), StandardCopyOption.REPLACE_EXISTING);
         assertThat(inspection().remarks()).containsExactly("Duplicate images: mercy/p0 and mercy/p1");

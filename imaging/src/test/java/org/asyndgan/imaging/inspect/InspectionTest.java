@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -38,7 +39,7 @@ class InspectionTest {
                 .isEqualTo(
                         "  cytology: 39 train, 9 test; 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
                                 + " pixels above 0");
-        assertThat(inspection.all())
+        assertThat(inspection.findings())
                 .last()
                 .isEqualTo("Site fluorescence-b has grey images, which are used as RGB. [grey-as-rgb]");
     }
@@ -46,9 +47,8 @@ class InspectionTest {
     @Test
     void findsNothingWrongWithOneSiteOfThem() {
         assertThat(inspect(SamplesTest.SAMPLES.resolve("tissue"), LabelMapping.NONE)
-                        .all())
-                .last()
-                .isEqualTo("No problems found.");
+                        .warnings())
+                .isEmpty();
     }
 
     @Test
@@ -58,7 +58,7 @@ class InspectionTest {
                 root.resolve("manifest.csv"),
                 "file,site,patient,split\n00.png,mercy,p1,train\n01.png,mercy,p1,test\n02.png,mercy,p2,train\n");
 
-        assertThat(inspect(root, LabelMapping.NONE).all())
+        assertThat(inspect(root, LabelMapping.NONE).findings())
                 .contains(
                         "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores. [shared-patients]",
                         "Site mercy has 2 training images, which is few for a discriminator; use --image-fit crop with"
@@ -146,7 +146,7 @@ class InspectionTest {
             assertThat(serious())
                     .hasSize(3)
                     .startsWith("Sites mercy and st-mary have no label value above 0 in common ([0, 255] and [0, 1])."
-                            + " If they mean the same classes, remap them with --label-map, such as st-mary:1=255.");
+                            + " If they mean the same classes, remap them, such as with --label-map st-mary:1=255.");
         }
 
         @Test
@@ -269,7 +269,7 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/" + i + ".png"), 8, i == 2 ? swapped : marked(255));
         }
 
-        assertThat(inspection().all())
+        assertThat(inspection().findings())
                 .contains(
                         "Site mercy: 1 of 4 labels have foreground along the whole border, unlike the others; if they are"
                                 + " inverted, export them again. [inverted-labels]");
@@ -283,7 +283,7 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/" + name + ".png"), 8, marked(255));
         }
 
-        assertThat(inspection().all())
+        assertThat(inspection().findings())
                 .contains("Site mercy: if the files named after P0 belong to one patient, that patient is both in and"
                         + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
                         + " patients together. [similar-names]");
@@ -313,7 +313,7 @@ class InspectionTest {
         Files.createFile(root.resolve("mercy/notes.txt"));
         Files.createDirectory(root.resolve("results"));
 
-        assertThat(inspection().all())
+        assertThat(report())
                 .contains(
                         "    skipped: 2 hidden, 1 broken links, 1 folders inside images and labels, 1 of other"
                                 + " types (.npy 1), 1 outside images and labels",
@@ -331,7 +331,7 @@ class InspectionTest {
         TestImages.site(root.resolve("mercy"), 2);
         Files.writeString(root.resolve("manifest.csv"), "file,site,x,patient_id\n00.png,mercy,,p1\n01.png,mercy,,p1\n");
 
-        assertThat(inspection().all())
+        assertThat(report())
                 .contains("  Unused manifest columns: x")
                 .anyMatch(line -> line.contains("(1 and 0 patients)"));
     }
@@ -345,7 +345,7 @@ class InspectionTest {
                 .isInstanceOf(DatasetException.class)
                 .hasMessage("The data set can be used, but scores would be unreliable: Sites mercy and st-mary have no"
                         + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, remap"
-                        + " them with --label-map, such as st-mary:1=255. [label-values] Fix that or, if the data is right as it is, continue with"
+                        + " them, such as with --label-map st-mary:1=255. [label-values] Fix that or, if the data is right as it is, continue with"
                         + " --accept label-values. (ADG-220)");
         assertThatCode(() -> inspection().requireAccepted(WarningCode.parse(List.of("label-values", "absent-class"))))
                 .doesNotThrowAnyException();
@@ -376,6 +376,11 @@ class InspectionTest {
         mask.setRGB(5, 5, second);
         TestImages.grey(root.resolve(name + "/images/00.png"), 8, image(grey));
         TestImages.write(root.resolve(name + "/labels/00.png"), mask);
+    }
+
+    private Stream<String> report() {
+        Inspection found = inspection();
+        return Stream.concat(found.lines().stream(), found.warnings().stream().map(Warning::toString));
     }
 
     private Inspection inspection() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -20,6 +21,7 @@ import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TestImages;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
@@ -297,8 +299,9 @@ class NameMatchingTest {
 
     private String report() {
         DatasetFolder folder = DatasetFolder.open(root);
-        return String.join(
-                "\n", Inspection.of(folder, DatasetSummary.of(folder)).all());
+        Inspection found = Inspection.of(folder, DatasetSummary.of(folder));
+        return Stream.concat(found.lines().stream(), found.warnings().stream().map(Warning::toString))
+                .collect(Collectors.joining("\n"));
     }
 
     private SiteFolder site(String name) {
