@@ -327,7 +327,7 @@ class PartialLabelsTest {
                             (x, y, z) -> y < 3
                                     ? -1000
                                     : List.of(0, 100, spleenBrightness).get(organ(patient, x, y))
-                                            + (x * y + site.charAt(0)) % 5)
+                                            + (x * y + site.charAt(0)) % 5 * 20)
                     .write(data.resolve(site + "/images" + file + "_0000.nii"));
             TestVolume.of(size, List.of(1, 1, 5), (x, y, z) -> annotator.label(patient, x, z, organ(patient, x, y)))
                     .write(data.resolve(site + "/labels" + file + ".nii"));

@@ -40,6 +40,7 @@ public record Modality(String name, Normalization normalization, double low, dou
     static final String SOFT_TISSUE = SOFT_TISSUE_LOW + ".." + SOFT_TISSUE_HIGH;
     private static final int AIR = -1000;
     private static final int DENSE_BONE = 3000;
+    private static final int MAX_HOUNSFIELD = 9999;
 
     /** The CT window is mapped to ±this. Values outside it are compressed into the rest instead of being clipped. */
     private static final double WINDOW_END = 0.75;
@@ -74,11 +75,13 @@ public record Modality(String name, Normalization normalization, double low, dou
         boolean isWindow = parts.matches() && parts.group(4) != null;
         double low = isWindow ? Double.parseDouble(parts.group(4)) : SOFT_TISSUE_LOW;
         double high = isWindow ? Double.parseDouble(parts.group(5)) : SOFT_TISSUE_HIGH;
-        if (!parts.matches() || low >= high) {
+        boolean isFixed =
+                isWindow && (parts.group(3) != null || (isQuantitative(parts.group(1)) && !mentionsCt(parts.group(1))));
+        if (!parts.matches() || low >= high || (!isFixed && Math.max(-low, high) > MAX_HOUNSFIELD)) {
             throw new IllegalArgumentException("image.channels must list channel names, each with an optional"
                     + " normalisation, such as grey, R,G,B, T1,T2, grey:none, CT:-160..240 or PET:fixed:0..20");
         }
-        if (isWindow && (parts.group(3) != null || (isQuantitative(parts.group(1)) && !mentionsCt(parts.group(1))))) {
+        if (isFixed) {
             return new Modality(parts.group(1), Normalization.FIXED, low, high);
         }
         if (isWindow || (parts.group(2) == null && parts.group(1).equalsIgnoreCase("CT"))) {
