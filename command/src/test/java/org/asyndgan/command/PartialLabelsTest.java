@@ -268,6 +268,29 @@ class PartialLabelsTest {
         }
     }
 
+    @Test
+    void slicesDrawnInPairsAreFound() throws IOException {
+        write("a", ORGANS, (patient, x, z, organ) -> z % 5 < 2 ? organ : 0);
+
+        followAdvice(WarningCode.SPARSE_SLICES);
+
+        assertThat(site(0).masks().images()).isEqualTo(6 * PATIENTS);
+    }
+
+    @Test
+    void aSiteRefusesARuleForAnotherSite() throws IOException {
+        write("a", ORGANS, ALL);
+
+        assertThat(TinyTraining.refused(
+                        "site",
+                        "--name=mercy",
+                        "--data=" + data.resolve("a"),
+                        "--label-map=a:2=ignore",
+                        "--state=" + data.resolve("state"),
+                        "--dry-run=" + data.resolve("review")))
+                .contains("a:2=ignore", "mercy");
+    }
+
     private LoadedCase firstCase() {
         SiteFolder site = folder.sites().get(0);
         return LoadedCase.read(site, site.cases().get(0), LabelReader.of(site), Plane.NONE);

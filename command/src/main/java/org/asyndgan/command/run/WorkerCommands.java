@@ -12,6 +12,7 @@ import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.discriminator.worker.SiteSecret;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
 
@@ -77,7 +78,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
 
     private List<String> site(String site, Map<String, Path> ledgers) {
         LocalSettings local = folder.local();
-        List<String> flags = labelMap();
+        List<String> flags = labelMap(LabelMapping.parse(local.labelMap()).of(site));
         // The parent command has already shown the warnings.
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept=all"));
         // No approval is needed: the user of a local run already has all the images.
@@ -93,7 +94,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
     }
 
     private List<String> segmenter(LocalData data) {
-        List<String> flags = labelMap();
+        List<String> flags = labelMap(LabelMapping.parse(folder.local().labelMap()));
         flags.addAll(List.of("--score-only", "--accept=all"));
         flags.add(data.folder().sites().stream()
                 .filter(site -> !site.cases(Split.TEST).isEmpty())
@@ -102,8 +103,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         return of("segment", flags);
     }
 
-    private List<String> labelMap() {
-        List<String> rules = folder.local().labelMap();
-        return new ArrayList<>(rules.isEmpty() ? List.of() : List.of("--label-map=" + String.join(",", rules)));
+    private static List<String> labelMap(LabelMapping mapping) {
+        return new ArrayList<>(mapping.equals(LabelMapping.NONE) ? List.of() : List.of("--label-map=" + mapping));
     }
 }

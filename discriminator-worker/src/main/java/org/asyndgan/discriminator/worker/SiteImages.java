@@ -59,6 +59,10 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         }
         LabelMapping mapping =
                 Settings.mapped(SiteProperties.PREFIX + ".label-map", () -> LabelMapping.parse(properties.labelMap()));
+        if (!mapping.sites().stream().allMatch(properties.name()::equals)) {
+            throw SettingsException.refused("label-map " + mapping + " names another site than " + properties.name()
+                    + ", so it would not apply; remove the prefix SITE: from this site's rules, and the other rules");
+        }
         SiteFolder folder = SiteFolder.open(Path.of(properties.data()))
                 .named(properties.name())
                 .with(mapping);

@@ -76,12 +76,17 @@ record DrawnSlices(BitSet drawn, int stride, int length) {
         return drawn.cardinality() >= MIN_PATTERN && areIsolated(unknown);
     }
 
-    /** Whether most drawn slices have neighbours that are neither drawn nor unknown. */
+    /** Whether most drawn slices have neighbours that are neither drawn nor unknown, or all lie in evenly spaced pairs. */
     boolean areIsolated(BitSet unknown) {
         IntPredicate isEmpty = z -> z < 0 || !(drawn.get(z) || unknown.get(z));
         long isolated = drawn.stream()
                 .filter(z -> isEmpty.test(z - 1) && isEmpty.test(z + 1))
                 .count();
-        return length >= MIN_PATTERN && 3 * isolated >= 2L * drawn.cardinality();
+        int[] starts = drawn.stream().filter(z -> isEmpty.test(z - 1)).toArray();
+        boolean isPeriodic = starts.length >= MIN_PATTERN
+                && drawn.cardinality() <= 2 * starts.length
+                && IntStream.range(2, starts.length)
+                        .allMatch(i -> Math.abs(starts[i] - 2 * starts[i - 1] + starts[i - 2]) <= 1);
+        return length >= MIN_PATTERN && (isPeriodic || 3 * isolated >= 2L * drawn.cardinality());
     }
 }

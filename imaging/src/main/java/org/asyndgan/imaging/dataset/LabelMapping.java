@@ -70,7 +70,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
     }
 
     /** The rules that apply to a site. */
-    LabelMapping of(String site) {
+    public LabelMapping of(String site) {
         return new LabelMapping(
                 rules.stream()
                         .filter(rule -> rule.site().isEmpty() || rule.site().equals(site))
@@ -142,7 +142,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
     }
 
     /** The sites that have site-specific rules. */
-    List<String> sites() {
+    public List<String> sites() {
         return Stream.concat(rules.stream().map(Rule::site), partial.stream().map(PartialLabels::site))
                 .filter(site -> !site.isEmpty())
                 .distinct()
