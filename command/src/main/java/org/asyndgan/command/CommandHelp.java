@@ -1,5 +1,6 @@
 package org.asyndgan.command;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,13 +24,15 @@ final class CommandHelp {
 
     static void addTo(CommandLine command) {
         CommandSpec spec = command.getCommandSpec().mixinStandardHelpOptions(true);
-        // picocli allows only one option with usageHelp, so both forms are names of one option.
-        OptionSpec standard = spec.findOption("--help");
-        spec.remove(standard)
-                .addOption(standard.toBuilder()
-                        .names("-h", "--help", ALL)
-                        .description("Shows the main options, or all.")
-                        .build());
+        if (hasTwoForms(spec)) {
+            // picocli allows only one option with usageHelp, so both forms are names of one option.
+            OptionSpec standard = spec.findOption("--help");
+            spec.remove(standard)
+                    .addOption(standard.toBuilder()
+                            .names("-h", "--help", ALL)
+                            .description("Shows the main options, or all.")
+                            .build());
+        }
         UsageMessageSpec usage = spec.usageMessage()
                 .width(WIDTH)
                 .longOptionsMaxWidth(OPTION_WIDTH)
@@ -40,10 +43,16 @@ final class CommandHelp {
         usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::options);
     }
 
+    /** A command that is a method gets its arguments by position, so its help option must stay in place. */
+    private static boolean hasTwoForms(CommandSpec command) {
+        return !(command.userObject() instanceof Method);
+    }
+
     private static String options(Help help) {
         CommandSpec spec = help.commandSpec();
         ParseResult parsed = spec.root().commandLine().getParseResult();
-        boolean listsAll = parsed != null && parsed.expandedArgs().contains(ALL);
+        boolean listsAll =
+                !hasTwoForms(spec) || (parsed != null && parsed.expandedArgs().contains(ALL));
         List<OptionSpec> listed = spec.options().stream()
                 .filter(option -> !option.hidden() && (listsAll || isMain(spec, option)))
                 .toList();
@@ -75,7 +84,7 @@ final class CommandHelp {
                 "privacy-.*|withhold-.*|send-real-scores|copy-check|approval|allow|min-patients"),
         RUN("Run settings", "run-file|preset"),
         CONNECTION("Connection", "kit|federation|(admin-)?brokers|registry"),
-        PROCESS("Process", "config|set|threads|exit-with-parent|engine|device|help-all|version");
+        PROCESS("Process", "config|set|threads|exit-with-parent|engine|device|help(-all)?|version");
 
         private final String heading;
         private final String names;

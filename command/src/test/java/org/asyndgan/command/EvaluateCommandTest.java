@@ -71,6 +71,7 @@ class EvaluateCommandTest {
     private String[] evaluate(SyntheticFolder dataset) {
         return new String[] {
             "evaluate",
+            "--label-map=2=unlabelled",
             "--synthetic=" + dataset.path(),
             "--data=" + root.resolve("data/mercy"),
             "--out=" + root.resolve("out")

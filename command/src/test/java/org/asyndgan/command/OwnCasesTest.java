@@ -87,7 +87,8 @@ class OwnCasesTest {
         picture("sites/mercy", "a", 32, 45);
         picture("sites/trinity", "a", 64, 64);
 
-        assertThat(combine(root.resolve("sites"), "--label-map=255=4")).doesNotContain("ADG-");
+        assertThat(combine(root.resolve("sites"), "--label-map=255=4", "--accept=absent-class"))
+                .doesNotContain("ADG-");
 
         Path out = root.resolve("out");
         assertThat(NnUNetIntegrity.verify(out))
@@ -100,12 +101,26 @@ class OwnCasesTest {
     }
 
     @Test
+    void aBackgroundThatMayHideAClassGetsNnUNetsIgnoreLabel() throws IOException {
+        TestSamples.export(root, TestSamples.PICTURES, 1);
+        Path site = picture("mercy", "a", 32, 32);
+
+        assertThat(combine(site, "--label-map=255=4")).contains("mercy:2=unlabelled", "ADG-220");
+        assertThat(combine(site, "--label-map=255=4,mercy:2=unlabelled")).doesNotContain("ADG-");
+
+        assertThat(DatasetJson.in(root.resolve("out")).classes()).containsEntry("ignore", 3);
+        var label = ImageIO.read(root.resolve("out/labelsTr/a.png").toFile()).getRaster();
+        assertThat(label.getPixels(0, 0, label.getWidth(), label.getHeight(), (int[]) null))
+                .containsOnly(2, 3);
+    }
+
+    @Test
     void neverWritesThroughALinkIntoTheSyntheticFolder() throws IOException {
         Path image =
                 TestSamples.export(root, TestSamples.PICTURES, 1).path().resolve("imagesTr/synthetic_00001_0000.png");
         byte[] before = Files.readAllBytes(image);
 
-        assertThat(combine(picture("mercy", "synthetic_00001", 8, 8), "--label-map=255=4"))
+        assertThat(combine(picture("mercy", "synthetic_00001", 8, 8), "--label-map=255=4", "--accept=absent-class"))
                 .contains("ADG-213");
 
         assertThat(image).hasBinaryContent(before);

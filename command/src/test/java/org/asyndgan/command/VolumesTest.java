@@ -161,20 +161,19 @@ class VolumesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSiteSharesTheMasksOfTheirSlicesAndDecidesOnTheirOrder(boolean withholds) throws IOException {
+        Path run = Files.writeString(
+                folder.resolve("run.json"),
+                """
+{"image": {"labels": [0, 1], "channels": ["CT"], "plane": "AXIAL", "spacing": 1, "sliceSpacing": 3, "body": true, "size": 32}}
+""");
         String said = said(
                 "site",
                 "--run=first",
                 "--name=mercy",
                 "--data=" + data,
                 "--state=" + folder.resolve("state"),
-                "--image-labels=0,1",
-                "--image-channels=CT",
-                "--image-plane=axial",
-                "--image-spacing=1",
-                "--image-slice-spacing=3",
-                "--image-body=true",
+                "--run-file=" + run,
                 "--withhold-slice-order=" + withholds,
-                "--image-size=" + SIDE,
                 "--dry-run=" + folder.resolve("leaves"));
 
         assertThat(said).contains("site mercy would publish 1 mask", "A FACE", "--withhold-body");

@@ -19,7 +19,7 @@ class LogFileTest {
 
         var inForeground = LogFile.ofChild(Path.of("runs", "first", "logs", "replay.log"));
         String[] file = inForeground.get(1).substring("-D".length()).split("=", 2);
-        assertThat(configuration(inForeground.get(0))).contains("<file>${" + file[0] + ":-");
+        assertThat(configuration(inForeground.get(0))).contains("<defaultValue>${" + file[0] + ":-");
         assertThat(file[1])
                 .isEqualTo(Path.of("runs", "first", "logs", "replay.log").toString());
     }
