@@ -48,7 +48,8 @@ class OtherLanguageIT {
         assertThat(json.readTree(decoded.said))
                 .isEqualTo(json.readTree(
                         "{\"id\":\"m-1\",\"labels\":{\"size\":64,\"classes\":2,\"data\":{\"type\":\"Buffer\",\"data\":"
-                                + Arrays.toString(labels) + "}},\"patchTop\":0,\"patchLeft\":0,\"slice\":null}"));
+                                + Arrays.toString(labels)
+                                + "}},\"patchTop\":0,\"patchLeft\":0,\"slice\":null,\"incomplete\":[]}"));
     }
 
     private static void installOrSkip() throws Exception {
