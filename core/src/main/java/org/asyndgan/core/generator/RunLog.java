@@ -19,7 +19,7 @@ public interface RunLog {
      * Delivers every committed journal record from a position on, in order. An unreadable record causes ADG-123.
      *
      * @return position after the last record
-     * @throws LogLostException if retention has deleted a record at or after the position
+     * @throws org.asyndgan.core.protocol.LogLostException if retention has deleted a record at or after the position
      * @throws CodedException if the journal ends before the position
      */
     long replay(long position, Consumer<FoldRecord> records);
@@ -30,7 +30,7 @@ public interface RunLog {
     /**
      * Reads one gradient that the journal references.
      *
-     * @throws LogLostException if retention has deleted it
+     * @throws org.asyndgan.core.protocol.LogLostException if retention has deleted it
      */
     SiteGradient read(SiteId site, long offset);
 

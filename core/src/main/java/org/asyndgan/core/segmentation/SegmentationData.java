@@ -36,7 +36,7 @@ public record SegmentationData(
     /**
      * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn}.
      *
-     * @throws CodedException if a file does not fit the run, or ADG-214 if no test case has any foreground
+     * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if no test case has any foreground
      */
     public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
         DatasetSettings settings = run.with("image.body", false).dataset();

@@ -34,7 +34,7 @@ public final class Segmenter {
      * Returns the class of every pixel, with the slices of a volume stacked: [slices · H, W].
      *
      * @param scan read in the run's plane
-     * @throws DatasetException ADG-210 if the scan's channels do not fit the run
+     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-210 if the scan's channels do not fit the run
      */
     public LabelMap predict(Scan scan) {
         Resize size = scan.scaled(settings);

@@ -14,7 +14,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param channels 1 to 8 channels with their normalisations
  * @param spacing the side of one network pixel, in mm for volumes and in pixels for pictures; 0 if {@code fit} decides
  * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for a run on pictures
- * @param body whether training masks have the {@link BodyMask} as an additional class
+ * @param body whether training masks have the {@link org.asyndgan.imaging.image.BodyMask} as an additional class
  */
 public record DatasetSettings(
         int imageSize, Fit fit, int loadSize, List<Modality> channels, double spacing, Plane plane, boolean body) {

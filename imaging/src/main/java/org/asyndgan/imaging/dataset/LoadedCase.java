@@ -35,7 +35,7 @@ public record LoadedCase(
      * Decodes the image and the label.
      *
      * @param plane see {@link Scan#read}
-     * @throws CodedException ADG-205 or 631 if their grids differ; ADG-206, 215 to 217, 630 or 635 if one is invalid
+     * @throws org.asyndgan.base.CodedException ADG-205 or 631 if their grids differ; ADG-206, 215 to 217, 630 or 635 if one is invalid
      */
     public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
         if (file.scan().isVolume() == SiteFolder.hasImageExtension(file.label())) {

@@ -53,7 +53,7 @@ public final class MaskFolder {
      * Resamples a file to the run's grid, and centres it there. The result has no body class.
      *
      * @param sliceSpacing in mm; 0 keeps the file's slices
-     * @throws CodedException ADG-207 for an unknown label value, ADG-716 if the geometry does not fit or labels would be lost
+     * @throws org.asyndgan.base.CodedException ADG-207 for an unknown label value, ADG-716 if the geometry does not fit or labels would be lost
      */
     public CaseMask read(Path file, ClassTable classes, DatasetSettings run, double sliceSpacing) {
         if (SiteFolder.isImage(file) == run.hasVolumes()) {

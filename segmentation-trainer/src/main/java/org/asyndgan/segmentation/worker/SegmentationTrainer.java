@@ -29,7 +29,7 @@ public final class SegmentationTrainer implements WorkerRole {
     /** File in the state folder with the U-Net trained on synthetic data. */
     public static final String NETWORK_FILE = "network.safetensors";
 
-    /** File with the {@link UNetScore} of the U-Net trained on synthetic data, written after the network file. */
+    /** File with the {@link org.asyndgan.core.segmentation.UNetScore} of the U-Net trained on synthetic data, written after the network file. */
     public static final String SCORE_FILE = "score.json";
 
     private final SegmenterProperties properties;

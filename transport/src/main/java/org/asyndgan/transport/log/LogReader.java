@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads committed records one at a time, so that only one is held uncompressed in memory.
  *
- * <p>Not thread-safe. Methods throw {@link TransportException} if the broker does not respond.
+ * <p>Not thread-safe. Methods throw {@link org.asyndgan.transport.TransportException} if the broker does not respond.
  */
 public final class LogReader implements AutoCloseable {
 
