@@ -54,7 +54,8 @@ public final class InspectCommand implements Callable<Integer> {
 
     @Option(
             names = "--withhold-statistics",
-            description = "Leaves the intensities out of the profile. Use it with differential privacy.")
+            description =
+                    "Leaves the class intensities out of the profile, but not the range of a channel such as PET. Use it with differential privacy.")
     private boolean withholdsStatistics;
 
     @Mixin

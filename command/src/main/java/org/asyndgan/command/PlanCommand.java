@@ -15,7 +15,6 @@ import org.asyndgan.command.plan.DataSettings;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
-import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.inspect.ProfileFile;
 import org.asyndgan.imaging.inspect.ProfileTable;
@@ -76,7 +75,7 @@ public final class PlanCommand implements Callable<Integer> {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");
         }
-        new Inspection(List.of(), List.of(), found).requireAccepted(warnings.accepted());
+        Warning.requireAccepted(found, warnings.accepted());
         String json = run.toJson();
         // Fails here if the profiles' names make the file too long for the workers.
         RunSettings.fromJson(json);

@@ -151,7 +151,7 @@ class PartialLabelsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, IGNORE})
-    void onlyDrawnSlicesTrainAndTheSyntheticVolumesHaveNoGaps(int skipped) throws IOException {
+    void onlyAnnotatedSlicesTrainAndTheSyntheticVolumesHaveNoGaps(int skipped) throws IOException {
         write("a", ORGANS + ", \"ignore\": 3", (patient, x, z, organ) -> z % 4 == 0 ? organ : skipped);
 
         if (skipped == 0) {
@@ -169,7 +169,7 @@ class PartialLabelsTest {
     }
 
     @Test
-    void slicesDrawnInAnotherPlaneAreFound() throws IOException {
+    void slicesAnnotatedInAnotherPlaneAreFound() throws IOException {
         write("a", ORGANS, (patient, x, z, organ) -> x % 2 == 0 ? organ : 0);
 
         assertThat(open("")).extracting(Warning::code).containsExactly(WarningCode.SPARSE_SLICES);
@@ -269,7 +269,7 @@ class PartialLabelsTest {
     }
 
     @Test
-    void slicesDrawnInPairsAreFound() throws IOException {
+    void slicesAnnotatedInPairsAreFound() throws IOException {
         write("a", ORGANS, (patient, x, z, organ) -> z % 5 < 2 ? organ : 0);
 
         followAdvice(WarningCode.SPARSE_SLICES);

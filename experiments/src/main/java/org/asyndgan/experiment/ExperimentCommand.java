@@ -153,7 +153,7 @@ public final class ExperimentCommand implements Runnable {
             ResultFolder folder = new ResultFolder(out);
             Experiment experiment = new Experiment(splits, allSeeds, folder);
             Map<String, String> described = experiment.describe();
-            described.put("label-map", List.of(labels.mapping()).toString());
+            described.put("label-map", labels.mapping().texts().toString());
             described.put("tuning", Boolean.toString(tuning));
             folder.requireSettings(described);
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));

@@ -158,8 +158,8 @@ public final class CombinedFolder {
     /** Gives nnU-Net's ignore label, which must be the highest, to every pixel whose class is not certain. */
     private LabelMap withIgnoreLabel(LoadedCase loaded) {
         LabelMap classes = loaded.classes(run.classTable());
-        Unlabelled open = loaded.unlabelled(run.classTable()).withHostsUnknown(classes);
-        if (open.isEmpty()) {
+        Unlabelled unlabelled = loaded.unlabelled(run.classTable()).withHostsUnknown(classes);
+        if (unlabelled.isEmpty()) {
             return classes;
         }
         hasIgnored = true;
@@ -167,7 +167,7 @@ public final class CombinedFolder {
                 classes.height(),
                 classes.width(),
                 classes.classes() + 1,
-                p -> open.isUnknown(p) ? classes.classes() : classes.at(p));
+                p -> unlabelled.isUnknown(p) ? classes.classes() : classes.at(p));
     }
 
     private float[][] background(Slices grid, int channel) {

@@ -117,7 +117,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return roles().stream().allMatch(this::isDone);
     }
 
-    boolean isDone(String role) {
+    private boolean isDone(String role) {
         return started.containsKey(role) && started.get(role).isDone();
     }
 

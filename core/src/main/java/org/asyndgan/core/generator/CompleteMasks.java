@@ -39,7 +39,7 @@ final class CompleteMasks {
 
     /** Returns a view of a site's masks, which may be empty. */
     List<CaseMask> of(SiteId site) {
-        List<SharedCase> cases = hasEnough()
+        List<SharedCase> cases = complete < all.size() && hasEnough()
                 ? LazyList.filter(shared.get(site), one -> one.incomplete().isEmpty())
                 : shared.get(site);
         Seed seed = new Seed(run.seed()).at("completion").at(site.slug());

@@ -359,19 +359,19 @@ public final class CopyCheck {
 
     /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
     private static FloatTensor known(TrainingSample sample) {
-        Unlabelled open = sample.unlabelled();
-        if (open.pixelsOrNull() == null) {
+        Unlabelled unlabelled = sample.unlabelled();
+        if (unlabelled.pixelsOrNull() == null) {
             return sample.image();
         }
         int plane = sample.labels().size();
         double[] means = new double[sample.image().dim(0)];
         Arrays.setAll(means, c -> IntStream.range(0, plane)
-                .filter(p -> !open.isUnknown(p))
+                .filter(p -> !unlabelled.isUnknown(p))
                 .mapToDouble(p -> sample.image().at(c * plane + p))
                 .average()
                 .orElse(0));
         return FloatTensor.generate(
-                i -> open.isUnknown(i % plane)
+                i -> unlabelled.isUnknown(i % plane)
                         ? (float) means[i / plane]
                         : sample.image().at(i),
                 sample.image().shape());

@@ -92,8 +92,8 @@ public final class SharedMasks {
                 int first = dataset.firstSlice(caseIndex);
                 long window = seed.at((long) first * viewsPerCase + view).value();
                 LabelMap mask = dataset.mask(caseIndex, window);
-                Unlabelled open = unknownToGan(dataset.unlabelled(caseIndex, window, whole(mask)), mask);
-                Crop patch = annotatedPatch(mask, open, seed.at("patch").at(number));
+                Unlabelled unlabelled = unknownToGan(dataset.unlabelled(caseIndex, window, whole(mask)), mask);
+                Crop patch = annotatedPatch(mask, unlabelled, seed.at("patch").at(number));
                 addToTotals(mask, patch);
                 // Further views would show the centre the same volume again.
                 Optional<SlicePosition> slice =
@@ -279,10 +279,10 @@ public final class SharedMasks {
     }
 
     private Set<Integer> incompleteClasses(View view, LabelMap mask) {
-        Unlabelled open = dataset.unlabelled(view.caseIndex(), view.seed(), whole(mask));
-        boolean isCut = open.unknownPixels() > MAX_UNKNOWN * mask.size();
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole(mask));
+        boolean isCut = unlabelled.unknownPixels() > MAX_UNKNOWN * mask.size();
         return IntStream.range(1, run.image().labels().size())
-                .filter(k -> isCut || open.hosts().containsKey(k))
+                .filter(k -> isCut || unlabelled.hosts().containsKey(k))
                 .mapToObj(k -> run.image().body() ? k + BodyMask.BODY : k)
                 .collect(Collectors.toSet());
     }
@@ -340,9 +340,9 @@ public final class SharedMasks {
     private TrainingSample sampleOf(FloatTensor synthetic, MaskUse use) {
         View view = views.get(use.mask());
         LabelMap labels = labels(use);
-        Unlabelled open = dataset.unlabelled(view.caseIndex(), view.seed(), view.patch())
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), view.patch())
                 .transformed(new Dihedral(use.flip())::of);
-        return new TrainingSample(synthetic, labels, unknownToGan(open, labels));
+        return new TrainingSample(synthetic, labels, unknownToGan(unlabelled, labels));
     }
 
     /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */

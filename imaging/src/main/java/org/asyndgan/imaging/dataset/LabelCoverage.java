@@ -14,7 +14,7 @@ import org.asyndgan.imaging.image.RawImage;
  * How completely one case is annotated.
  *
  * @param sizes the size of each label value above 0 that occurs, in mm³ or pixels
- * @param sparse the values that seem to be drawn on only some slices, although the others count as annotated
+ * @param sparse the values that seem to be labelled on only some slices, although the others count as annotated
  * @param filling the values that fill a whole slice of a volume that also has background and another class
  * @param unlabelled the values that are declared as not annotated in this case
  * @param annotatedSlices the number of slices with any known pixel
@@ -46,18 +46,18 @@ public record LabelCoverage(
         int area = label.size() / slices;
         double[] spacing = loaded.scan().spacing();
         int[] histogram = label.histogram();
-        List<DrawnSlices> unknown = DrawnSlices.axes(label, slices);
+        List<LabelledSlices> unknown = LabelledSlices.axes(label, slices);
         loaded.ignored().stream().forEach(p -> unknown.forEach(axis -> axis.add(p)));
         Map<Integer, Double> sizes = new TreeMap<>();
         Set<Integer> sparse = new TreeSet<>();
-        drawnByValue(label, slices).forEach((value, axes) -> {
+        labelledByValue(label, slices).forEach((value, axes) -> {
             sizes.put(value, histogram[value] * spacing[0] * spacing[1] * spacing[2]);
             for (int a = 0; a < axes.size(); a++) {
-                DrawnSlices axis = axes.get(a);
-                int drawn = axis.drawn().cardinality();
-                boolean isWide = Math.sqrt(sizes.get(value) / drawn / spacing[a]) >= WIDE_IN_SLICES * spacing[a];
-                boolean isLarge = histogram[value] >= drawn * WIDE_IN_PIXELS * WIDE_IN_PIXELS;
-                BitSet open = unknown.get(a).drawn();
+                LabelledSlices axis = axes.get(a);
+                int labelled = axis.labelled().cardinality();
+                boolean isWide = Math.sqrt(sizes.get(value) / labelled / spacing[a]) >= WIDE_IN_SLICES * spacing[a];
+                boolean isLarge = histogram[value] >= labelled * WIDE_IN_PIXELS * WIDE_IN_PIXELS;
+                BitSet open = unknown.get(a).labelled();
                 if ((isWide && isLarge && axis.areIsolated(open)) || ((a == 0 || isLarge) && axis.hasPattern(open))) {
                     sparse.add(value);
                 }
@@ -83,11 +83,11 @@ public record LabelCoverage(
                 annotated == 0 ? 0 : 1 - known / annotated / area);
     }
 
-    private static Map<Integer, List<DrawnSlices>> drawnByValue(RawImage label, int slices) {
-        Map<Integer, List<DrawnSlices>> drawn = new HashMap<>();
-        IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> drawn.computeIfAbsent(
-                        label.at(p), first -> DrawnSlices.axes(label, slices))
+    private static Map<Integer, List<LabelledSlices>> labelledByValue(RawImage label, int slices) {
+        Map<Integer, List<LabelledSlices>> labelled = new HashMap<>();
+        IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> labelled.computeIfAbsent(
+                        label.at(p), first -> LabelledSlices.axes(label, slices))
                 .forEach(axis -> axis.add(p)));
-        return drawn;
+        return labelled;
     }
 }

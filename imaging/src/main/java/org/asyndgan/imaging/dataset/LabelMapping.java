@@ -125,7 +125,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
         BitSet ignored = new BitSet();
         for (PartialLabels rule : partial) {
             if (rule.kind() != PartialLabels.Kind.CLASS) {
-                ignored.or(DrawnSlices.skipped(apply(label), slices, rule.kind()));
+                ignored.or(LabelledSlices.skipped(apply(label), slices, rule.kind()));
             }
         }
         if (rules.stream().anyMatch(rule -> rule.becomes() == IGNORED)) {

@@ -65,7 +65,7 @@ public final class AnnotationSurvey {
         }
         List<Warning> warnings = survey.warnings(classes);
         warnings.removeIf(warning -> warning.code() == WarningCode.SCRIBBLES);
-        new Inspection(List.of(), List.of(), warnings).requireAccepted(accepted);
+        Warning.requireAccepted(warnings, accepted);
     }
 
     void add(CaseFiles file, LabelCoverage coverage) {

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -118,17 +116,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
 
     /** Fails with ADG-220 if there is a serious warning whose code the user has not accepted. */
     public void requireAccepted(Set<WarningCode> accepted) {
-        List<Warning> open = seriousWarnings().stream()
-                .filter(warning -> !accepted.contains(warning.code()))
-                .toList();
-        if (!open.isEmpty()) {
-            throw new DatasetException(
-                    ErrorCode.DATA_WARNINGS,
-                    "The data set can be used, but scores would be unreliable: "
-                            + open.stream().map(Warning::toString).collect(Collectors.joining(" "))
-                            + " Fix that or, if the data is right as it is, continue with " + Warning.flagToAccept(open)
-                            + ".");
-        }
+        Warning.requireAccepted(warnings, accepted);
     }
 
     private static String line(DatasetSummary.Site site) {

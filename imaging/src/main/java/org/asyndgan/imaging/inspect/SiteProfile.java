@@ -90,7 +90,8 @@ public record SiteProfile(
     /**
      * Returns the profile that may leave the site: without statistics of fewer than {@link #MIN_PATIENTS} patients.
      *
-     * @param withholdsStatistics whether to omit all that is measured on intensities, too
+     * @param withholdsStatistics whether to omit the class intensities and the evidence of orientation, too. The rounded
+     *     range of a fixed-scale channel remains, because the run needs it
      */
     public SiteProfile shareable(boolean withholdsStatistics) {
         Map<Integer, ClassProfile> common = new TreeMap<>(classes);

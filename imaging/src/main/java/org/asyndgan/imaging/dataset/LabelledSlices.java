@@ -12,31 +12,31 @@ import org.asyndgan.imaging.image.RawImage;
  * @param stride the distance between neighbouring slices, in row-major positions
  * @param length the number of slices
  */
-record DrawnSlices(BitSet drawn, int stride, int length) {
+record LabelledSlices(BitSet labelled, int stride, int length) {
 
     /** Fewer isolated slices can be small lesions, and show no pattern. */
     private static final int MIN_PATTERN = 3;
 
     /** Returns an empty set for each axis of a label [slices · H, W], beginning with the axis of the stacked slices. */
-    static List<DrawnSlices> axes(RawImage label, int slices) {
-        var stacked = new DrawnSlices(new BitSet(), label.size() / slices, slices);
+    static List<LabelledSlices> axes(RawImage label, int slices) {
+        var stacked = new LabelledSlices(new BitSet(), label.size() / slices, slices);
         return slices == 1
                 ? List.of(stacked)
                 : List.of(
                         stacked,
-                        new DrawnSlices(new BitSet(), label.width(), label.height() / slices),
-                        new DrawnSlices(new BitSet(), 1, label.width()));
+                        new LabelledSlices(new BitSet(), label.width(), label.height() / slices),
+                        new LabelledSlices(new BitSet(), 1, label.width()));
     }
 
     /** Returns the positions in the slices that were skipped, along the axis on which the annotator seems to have worked. */
     static BitSet skipped(RawImage label, int slices, PartialLabels.Kind kind) {
-        List<DrawnSlices> axes = axes(label, slices);
+        List<LabelledSlices> axes = axes(label, slices);
         IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> axes.forEach(axis -> axis.add(p)));
-        DrawnSlices axis = axes.stream()
+        LabelledSlices axis = axes.stream()
                 .filter(one -> one.hasPattern(new BitSet()))
                 .findFirst()
                 .orElse(axes.get(0));
-        if (kind == PartialLabels.Kind.GAPS && (axis.drawn.isEmpty() || !axis.areIsolated(new BitSet()))) {
+        if (kind == PartialLabels.Kind.GAPS && (axis.labelled.isEmpty() || !axis.areIsolated(new BitSet()))) {
             return new BitSet();
         }
         BitSet skipped = axis.skipped(kind);
@@ -47,9 +47,9 @@ record DrawnSlices(BitSet drawn, int stride, int length) {
         return positions;
     }
 
-    /** If every nth slice is drawn, the structures end less than n slices beyond the last. Otherwise any empty slice may have them. */
+    /** If every nth slice is labelled, the structures end less than n slices beyond the last. Otherwise any empty slice may have them. */
     private BitSet skipped(PartialLabels.Kind kind) {
-        int[] numbers = drawn.stream().toArray();
+        int[] numbers = labelled.stream().toArray();
         int[] steps = IntStream.range(1, numbers.length)
                 .map(i -> numbers[i] - numbers[i - 1])
                 .distinct()
@@ -60,12 +60,12 @@ record DrawnSlices(BitSet drawn, int stride, int length) {
         } else {
             skipped.set(0, length);
         }
-        skipped.andNot(drawn);
+        skipped.andNot(labelled);
         return skipped;
     }
 
     void add(int position) {
-        drawn.set(sliceOf(position));
+        labelled.set(sliceOf(position));
     }
 
     private int sliceOf(int position) {
@@ -73,20 +73,20 @@ record DrawnSlices(BitSet drawn, int stride, int length) {
     }
 
     boolean hasPattern(BitSet unknown) {
-        return drawn.cardinality() >= MIN_PATTERN && areIsolated(unknown);
+        return labelled.cardinality() >= MIN_PATTERN && areIsolated(unknown);
     }
 
-    /** Whether most drawn slices have neighbours that are neither drawn nor unknown, or all lie in evenly spaced pairs. */
+    /** Whether most labelled slices have neighbours that are neither labelled nor unknown, or all lie in evenly spaced pairs. */
     boolean areIsolated(BitSet unknown) {
-        IntPredicate isEmpty = z -> z < 0 || !(drawn.get(z) || unknown.get(z));
-        long isolated = drawn.stream()
+        IntPredicate isEmpty = z -> z < 0 || !(labelled.get(z) || unknown.get(z));
+        long isolated = labelled.stream()
                 .filter(z -> isEmpty.test(z - 1) && isEmpty.test(z + 1))
                 .count();
-        int[] starts = drawn.stream().filter(z -> isEmpty.test(z - 1)).toArray();
+        int[] starts = labelled.stream().filter(z -> isEmpty.test(z - 1)).toArray();
         boolean isPeriodic = starts.length >= MIN_PATTERN
-                && drawn.cardinality() <= 2 * starts.length
+                && labelled.cardinality() <= 2 * starts.length
                 && IntStream.range(2, starts.length)
                         .allMatch(i -> Math.abs(starts[i] - 2 * starts[i - 1] + starts[i - 2]) <= 1);
-        return length >= MIN_PATTERN && (isPeriodic || 3 * isolated >= 2L * drawn.cardinality());
+        return length >= MIN_PATTERN && (isPeriodic || 3 * isolated >= 2L * labelled.cardinality());
     }
 }
