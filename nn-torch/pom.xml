@@ -72,6 +72,7 @@
               <testIncludes>
                 <include>org/asyndgan/nn/torch/**</include>
                 <include>org/asyndgan/nn/network/*.java</include>
+                <include>org/asyndgan/core/site/DeviceTrainingTest.java</include>
                 <include>org/asyndgan/core/reference/ReferenceStepTest.java</include>
                 <include>org/asyndgan/core/simulation/TinySites.java</include>
               </testIncludes>

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.bench.Setting.Size;
-import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -88,8 +88,8 @@ public class EngineSteps {
         DiscriminatorLoss loss = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {1, 1});
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         FloatTensor masks = randomTensor(3, size, CLASSES);
-        NamedTensors real = architecture.inputs(masks, randomTensor(1, size, size.channels()));
-        NamedTensors synthetic = architecture.inputs(masks, randomTensor(2, size, size.channels()));
+        NamedTensors real = architecture.inputs().of(masks, randomTensor(1, size, size.channels()));
+        NamedTensors synthetic = architecture.inputs().of(masks, randomTensor(2, size, size.channels()));
         return () -> {
             network.parameters().zeroGradients();
             network.accumulateGradients(loss.ofDiscriminator(network.forward(real), masks, true)
@@ -99,8 +99,12 @@ public class EngineSteps {
                     .gradient()
                     .times(0.5));
             adam.step(RATE);
-            architecture.imageGradient(
-                    network, loss.ofGenerator(network.forward(synthetic), masks).gradient());
+            architecture
+                    .inputs()
+                    .imageGradient(
+                            network,
+                            loss.ofGenerator(network.forward(synthetic), masks).gradient(),
+                            CLASSES);
         };
     }
 

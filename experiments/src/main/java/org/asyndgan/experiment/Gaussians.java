@@ -19,14 +19,14 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorKind;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.architecture.Perceptron;
 import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.device.DiscriminatorBatch;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Architecture;
 import org.asyndgan.nn.network.Network;
 
@@ -47,7 +47,7 @@ public final class Gaussians {
     private static final Architecture GENERATOR =
             new Perceptron(SITES, 2, 32, 2, 1, true).named(ResnetGenerator.MASK, GeneratorArchitecture.IMAGE);
     private static final Architecture DISCRIMINATOR =
-            new Perceptron(SITES + 1, 0, 32, 2, 1, false).named(PatchDiscriminator.MASK_AND_IMAGE, PatchLoss.PATCHES);
+            new Perceptron(SITES + 1, 0, 32, 2, 1, false).named(DiscriminatorBatch.MASK_AND_IMAGE, PatchLoss.PATCHES);
     private static final RunSettings RUN = RunSettings.DEFAULT
             .with("mode", FoldMode.SYNC)
             .with("loss", AdversarialLoss.CROSS_ENTROPY)

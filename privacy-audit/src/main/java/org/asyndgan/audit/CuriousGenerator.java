@@ -12,6 +12,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.site.AugmentedSample;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -47,7 +48,7 @@ final class CuriousGenerator {
                 site.trained(),
                 QueriedSite.frozenAfter(0, new Adam(site.trained().parameters(), AdamSettings.GAN)),
                 site.masks(),
-                step -> Collections.nCopies(site.run().batchSize(), members.get(0)),
+                step -> Collections.nCopies(site.run().batchSize(), AugmentedSample.unchanged(members.get(0))),
                 WarmUp.NONE,
                 Optional.empty());
     }

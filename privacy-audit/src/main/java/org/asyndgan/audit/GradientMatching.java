@@ -9,7 +9,7 @@ import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -113,6 +113,6 @@ final class GradientMatching {
     }
 
     private DiscriminatorInput input(FloatTensor image) {
-        return DiscriminatorInput.real(run, List.of(target.sample().withImage(EightBit.rounded(image))));
+        return DiscriminatorInput.of(run, List.of(target.sample().withImage(EightBit.rounded(image))));
     }
 }

@@ -15,8 +15,8 @@ import org.asyndgan.evaluation.LineChart.Curve;
 import org.asyndgan.evaluation.TextTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.architecture.AdversarialLoss;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -75,7 +75,7 @@ public record PrivacyAudit(
         DiscriminatorLoss loss = run.discriminatorNetwork()
                 .loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());
         return Attack.of("discriminator", site.members(), site.heldOut(), sample -> {
-            DiscriminatorInput input = DiscriminatorInput.real(run, List.of(sample));
+            DiscriminatorInput input = DiscriminatorInput.of(run, List.of(sample));
             return loss.realness(site.trained().forward(input.tensors()), input.masks());
         });
     }

@@ -14,6 +14,7 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.AugmentedSample;
 import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
@@ -87,10 +88,10 @@ final class QueriedSite {
         return new QueriedSite(run, target, shared, site.masks(), network, optimizer, warmUpSteps);
     }
 
-    private List<TrainingSample> withTarget(List<TrainingSample> sampled) {
-        List<TrainingSample> samples = new ArrayList<>(sampled);
+    private List<AugmentedSample> withTarget(List<AugmentedSample> sampled) {
+        List<AugmentedSample> samples = new ArrayList<>(sampled);
         if (trainsOnTarget) {
-            samples.set(0, target.sample());
+            samples.set(0, AugmentedSample.unchanged(target.sample()));
         }
         return samples;
     }

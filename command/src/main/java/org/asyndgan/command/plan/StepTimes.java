@@ -60,11 +60,14 @@ public record StepTimes(double generation, double generator, double discriminato
                             Painter.neutral(run.channels()),
                             seeds)
                     .tensors();
-            NamedTensors both = architecture.inputs(
-                    FloatTensor.stack(Collections.nCopies(2 * BATCH, mask.oneHot())),
-                    images(2 * BATCH, run.channels(), side));
-            Runnable answer =
-                    () -> architecture.imageGradient(discriminator, discriminator.forward(both.rows(0, BATCH)));
+            NamedTensors both = architecture
+                    .inputs()
+                    .of(
+                            FloatTensor.stack(Collections.nCopies(2 * BATCH, mask.oneHot())),
+                            images(2 * BATCH, run.channels(), side));
+            Runnable answer = () -> architecture
+                    .inputs()
+                    .imageGradient(discriminator, discriminator.forward(both.rows(0, BATCH)), run.classes());
             NamedTensors images = NamedTensors.generate(uNet.inputNames(), name -> images(BATCH, run.channels(), side));
             double pixels = (double) BATCH * side * side;
             return new StepTimes(

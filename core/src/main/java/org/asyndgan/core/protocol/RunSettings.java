@@ -21,13 +21,13 @@ import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.reference.TissueBands;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.network.LearningRate;
 
 /**

@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Warp;
+import org.asyndgan.nn.device.DeviceSample;
+import org.asyndgan.nn.device.SampleTransforms;
 
 /**
  * Random geometric and intensity augmentation of a sample. Each kind has a magnitude and a probability.
@@ -157,37 +158,57 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         if (changes.isEmpty()) {
             return sample;
         }
-        TrainingSample warped = warped(sample, random);
-        float[] values = warped.image().toArray();
-        int height = sample.labels().height();
-        int width = sample.labels().width();
-        if (isApplied(Kind.NOISE, random)) {
-            Intensities.addNoise(values, magnitude(Kind.NOISE) * random.nextDouble(), random);
-        }
-        if (isApplied(Kind.BLUR, random)) {
-            Intensities.blur(values, height, width, magnitude(Kind.BLUR) * random.nextDouble());
-        }
-        if (isApplied(Kind.CONTRAST, random)) {
-            Intensities.changeContrast(values, height * width, Math.exp(uniform(Kind.CONTRAST, random)));
-        }
-        if (isApplied(Kind.LOW_RESOLUTION, random)) {
-            Intensities.coarsen(values, height, width, 1 + (magnitude(Kind.LOW_RESOLUTION) - 1) * random.nextDouble());
-        }
-        if (isApplied(Kind.GAMMA, random)) {
-            Intensities.raise(values, Math.exp(magnitude(Kind.GAMMA) * random.nextGaussian()));
-        }
-        int channels = sample.image().dim(0);
-        int dropped = isApplied(Kind.DROP_CHANNEL, random) ? (int) magnitude(Kind.DROP_CHANNEL) : 0;
-        for (int i = 0; i < Math.min(dropped, channels - 1); i++) {
-            int from = random.nextInt(channels) * height * width;
-            Arrays.fill(values, from, from + height * width, -1);
-        }
-        return warped.withImage(FloatTensor.adopt(values, sample.image().shape()));
+        var transforms = new HostTransforms(sample);
+        apply(transforms, sample.image().shape(), random);
+        return transforms.result();
     }
 
-    private TrainingSample warped(TrainingSample sample, SplittableRandom random) {
-        int height = sample.labels().height();
-        int width = sample.labels().width();
+    /** Returns a sample that the engine's device will augment. It is for one pass, which consumes {@code random}. */
+    DeviceSample forDevice(TrainingSample sample, SplittableRandom random) {
+        return new DeviceSample(
+                sample.image(),
+                sample.knownLabels(),
+                sample.labels().classes(),
+                device -> apply(device, sample.image().shape(), random));
+    }
+
+    private void apply(SampleTransforms sample, int[] shape, SplittableRandom random) {
+        int channels = shape[0];
+        int height = shape[1];
+        int width = shape[2];
+        warp(sample, height, width, random);
+        if (isApplied(Kind.NOISE, random)) {
+            sample.addNoise(magnitude(Kind.NOISE) * random.nextDouble(), random);
+        }
+        if (isApplied(Kind.BLUR, random)) {
+            sample.blur(gaussianKernel(magnitude(Kind.BLUR) * random.nextDouble()));
+        }
+        if (isApplied(Kind.CONTRAST, random)) {
+            sample.changeContrast(Math.exp(uniform(Kind.CONTRAST, random)));
+        }
+        if (isApplied(Kind.LOW_RESOLUTION, random)) {
+            double factor = 1 + (magnitude(Kind.LOW_RESOLUTION) - 1) * random.nextDouble();
+            sample.coarsen(
+                    Math.max(1, (int) Math.round(height / factor)), Math.max(1, (int) Math.round(width / factor)));
+        }
+        if (isApplied(Kind.GAMMA, random)) {
+            sample.correctGamma(Math.exp(magnitude(Kind.GAMMA) * random.nextGaussian()));
+        }
+        int dropped = isApplied(Kind.DROP_CHANNEL, random) ? (int) magnitude(Kind.DROP_CHANNEL) : 0;
+        for (int i = 0; i < Math.min(dropped, channels - 1); i++) {
+            sample.blank(random.nextInt(channels));
+        }
+    }
+
+    static double[] gaussianKernel(double deviation) {
+        int radius = (int) Math.ceil(3 * deviation);
+        double[] weights = new double[2 * radius + 1];
+        Arrays.setAll(weights, i -> i == radius ? 1 : Math.exp(-Math.pow((i - radius) / deviation, 2) / 2));
+        double sum = Arrays.stream(weights).sum();
+        return Arrays.stream(weights).map(weight -> weight / sum).toArray();
+    }
+
+    private void warp(SampleTransforms sample, int height, int width, SplittableRandom random) {
         boolean rotates = isApplied(Kind.ROTATE, random);
         double radians = rotates ? Math.toRadians(uniform(Kind.ROTATE, random)) : 0;
         boolean scales = isApplied(Kind.SCALE, random);
@@ -197,13 +218,13 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         double right = shifts ? width * uniform(Kind.SHIFT, random) : 0;
         boolean displaces = isApplied(Kind.ELASTIC, random);
         if (!(rotates || scales || shifts || displaces)) {
-            return sample;
+            return;
         }
         Warp warp = new Warp(height, width, radians, scale, down, right);
         if (displaces) {
             warp.displace(magnitude(Kind.ELASTIC) * Math.min(height, width), random);
         }
-        return sample.transformed(warp::of, warp::of);
+        sample.warp(warp.rows(), warp.columns());
     }
 
     private boolean isApplied(Kind kind, SplittableRandom random) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -13,18 +12,19 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Prefetcher;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.TrainingSequence.DevicePatch;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.SegmentationScorer;
-import org.asyndgan.nn.architecture.DiceCeLoss;
-import org.asyndgan.nn.architecture.MarginalLoss;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.device.DeviceTraining;
+import org.asyndgan.nn.loss.DiceCeLoss;
+import org.asyndgan.nn.loss.MarginalLoss;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -47,12 +47,9 @@ public final class SegmentationTraining implements AutoCloseable {
     private final Network network;
     private final Optimizer optimizer;
     private final List<TrainingSample> validation;
-    private final SampleAugmentation augmentation;
-    private final Seed seed;
-    private List<TrainingSample> samples = List.of();
-    private int[] withForeground = {};
-    private long epoch = -1;
-    private int[] order = {};
+    private int sampleCount;
+    private Prefetcher<TrainingSample> hostPatches;
+    private Prefetcher<DevicePatch> devicePatches;
     private long step;
     private OptionalDouble validationDice = OptionalDouble.empty();
     private long bestStep;
@@ -82,8 +79,6 @@ public final class SegmentationTraining implements AutoCloseable {
         this.network = network;
         this.optimizer = optimizer.apply(network.parameters());
         this.validation = validation.stream().anyMatch(TrainingSample::hasForeground) ? tiles(validation) : List.of();
-        this.augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
-        this.seed = new Seed(run.seed()).at("segmentation");
     }
 
     /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
@@ -105,16 +100,15 @@ public final class SegmentationTraining implements AutoCloseable {
         return run.uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
-    /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk. */
+    /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk, but it must be thread-safe. */
     public void learnFrom(List<TrainingSample> all) {
         if (all.isEmpty()) {
             throw new IllegalArgumentException("There are no samples to train the U-Net on");
         }
-        samples = all;
-        epoch = -1;
-        withForeground = IntStream.range(0, all.size())
-                .filter(i -> all.get(i).hasForeground())
-                .toArray();
+        var sequence = new TrainingSequence(run, all);
+        sampleCount = all.size();
+        hostPatches = new Prefetcher<>(sequence::augmented, run.segmentation().batchSize());
+        devicePatches = new Prefetcher<>(sequence::forDevice, run.segmentation().batchSize());
     }
 
     /** Sets up the paper's "AsynDGAN + real": real samples are repeated to about half the data. A list may be empty. */
@@ -132,22 +126,38 @@ public final class SegmentationTraining implements AutoCloseable {
      * @throws CodedException ADG-603 if the training has diverged
      */
     public double step() {
-        int size = run.segmentation().batchSize();
-        List<TrainingSample> batch = IntStream.range(0, size)
-                .mapToObj(row -> sampleAt(step * size + row))
-                .toList();
+        network.parameters().zeroGradients();
+        double loss = network.onDevice().map(this::learnOnDevice).orElseGet(this::learnOnHost);
+        optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
+        step++;
+        requireFinite(Double.isFinite(loss));
+        selectWeights();
+        return loss;
+    }
+
+    private double learnOnDevice(DeviceTraining device) {
+        List<DevicePatch> batch = batchOf(devicePatches);
+        return device.learnSegmentation(
+                batch.stream().map(DevicePatch::sample).toList(),
+                batch.stream().map(DevicePatch::hosts).toList());
+    }
+
+    private double learnOnHost() {
+        List<TrainingSample> batch = batchOf(hostPatches);
         FloatTensor logits = network.forward(FloatTensor.stack(images(batch)));
         DiceCeLoss.Result loss = MarginalLoss.evaluate(
                 logits,
                 classesOfPixels(batch),
                 batch.stream().map(sample -> sample.unlabelled().hosts()).toList());
-        network.parameters().zeroGradients();
         network.accumulateGradients(loss.gradient());
-        optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
-        step++;
-        requireFinite(Double.isFinite(loss.value()));
-        selectWeights();
         return loss.value();
+    }
+
+    private <T> List<T> batchOf(Prefetcher<T> patches) {
+        int size = run.segmentation().batchSize();
+        return IntStream.range(0, size)
+                .mapToObj(row -> patches.get(step * size + row))
+                .toList();
     }
 
     /** Continues at a later step with weights that were trained elsewhere, and validates them like its own. */
@@ -165,30 +175,6 @@ public final class SegmentationTraining implements AutoCloseable {
         if (isFinished()) {
             network.parameters().assign(bestWeights);
         }
-    }
-
-    /** Returns the augmented sample at a position in the training sequence. */
-    private TrainingSample sampleAt(long position) {
-        if (position / samples.size() != epoch) {
-            epoch = position / samples.size();
-            order = seed.at("order").at(epoch).permutation(samples.size());
-        }
-        SplittableRandom random = seed.at("augment").at(position).random();
-        int index = order[(int) (position % samples.size())];
-        // As in nnU-Net, a third of the samples show foreground, however rare it is.
-        boolean hasPatches = run.uNetPatchSize() < run.image().size();
-        if (position % 3 == 0
-                && withForeground.length > 0
-                && (hasPatches || 3L * withForeground.length < samples.size())) {
-            index = withForeground[random.nextInt(withForeground.length)];
-        }
-        TrainingSample sample = samples.get(index);
-        if (hasPatches) {
-            sample = sample.cropped(
-                    Crop.around(sample.labels(), position % 3 == 0 ? 1 : 0, run.uNetPatchSize(), random));
-        }
-        Dihedral symmetry = run.image().symmetry().sample(random);
-        return augmentation.of(sample.transformed(symmetry::of, symmetry::of), random);
     }
 
     private void keepIfBest() {
@@ -291,7 +277,7 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Scores the network on all test cases and on those of each site; see {@link UNetScore#name()}. */
     public UNetScore score(String name, TestSet test) {
-        return test.score(name, samples.size(), new Segmenter(run, network));
+        return test.score(name, sampleCount, new Segmenter(run, network));
     }
 
     /** The Dice over the pooled pixels of some samples. It only selects weights. */

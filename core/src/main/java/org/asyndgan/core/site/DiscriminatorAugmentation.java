@@ -5,6 +5,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.device.DeviceTransforms;
 
 /**
  * A random transform that is applied to one real or synthetic image before D sees it.
@@ -19,6 +20,8 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param gain brightness factor relative to black; 0.67 to 1.5 with probability 0.5, otherwise 1
  */
 public record DiscriminatorAugmentation(Dihedral turn, int down, int right, float gain) {
+
+    static final DiscriminatorAugmentation NONE = new DiscriminatorAugmentation(Dihedral.IDENTITY, 0, 0, 1);
 
     /** Augmentation hurt at 16 to 20 epochs and helped from 53 epochs on. */
     private static final double MIN_EPOCHS = 40;
@@ -44,35 +47,55 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     }
 
     TrainingSample apply(TrainingSample sample) {
-        return sample.transformed(this::image, this::labels);
+        return equals(NONE) ? sample : sample.transformed(this::image, this::labels);
+    }
+
+    void applyOn(DeviceTransforms device) {
+        if (!equals(NONE)) {
+            device.orient(turn.mirrors(), turn.turns());
+            device.roll(down, right);
+            device.brighten(gain);
+        }
     }
 
     FloatTensor image(FloatTensor image) {
-        FloatTensor moved = shifted(turn.of(image), down, right);
-        return FloatTensor.generate(i -> (moved.at(i) - BLACK) * gain + BLACK, moved.shape());
+        FloatTensor oriented = turn.of(image);
+        float[] moved = shifted(oriented, down, right);
+        for (int i = 0; i < moved.length; i++) {
+            moved[i] = (moved[i] - BLACK) * gain + BLACK;
+        }
+        return FloatTensor.adopt(moved, oriented.shape());
     }
 
     LabelMap labels(LabelMap labels) {
         LabelMap oriented = turn.of(labels);
-        int height = oriented.height();
-        int width = oriented.width();
-        return LabelMap.generate(
-                height, width, oriented.classes(), p -> oriented.at(source(p, height, width, down, right)));
+        byte[] moved = new byte[oriented.size()];
+        shift(oriented.toArray(), moved, new int[] {1, oriented.height(), oriented.width()}, down, right);
+        return LabelMap.adopt(oriented.height(), oriented.width(), oriented.classes(), moved);
     }
 
-    /** Backpropagates a gradient through {@link #image}. */
+    /** Backpropagates a gradient through {@link #apply}. */
     FloatTensor backward(FloatTensor gradient) {
-        return turn.inverse().of(shifted(gradient.times(gain), -down, -right));
+        return equals(NONE)
+                ? gradient
+                : turn.inverse().of(FloatTensor.adopt(shifted(gradient.times(gain), -down, -right), gradient.shape()));
     }
 
-    private static FloatTensor shifted(FloatTensor image, int down, int right) {
-        return FloatTensor.generate(i -> image.at(source(i, image.dim(1), image.dim(2), down, right)), image.shape());
+    private static float[] shifted(FloatTensor image, int down, int right) {
+        float[] moved = new float[image.size()];
+        shift(image.toArray(), moved, image.shape(), down, right);
+        return moved;
     }
 
-    /** Returns the source of the element that a shift moves to a row-major position of [C, H, W]. */
-    private static int source(int position, int height, int width, int down, int right) {
-        int y = Math.floorMod(position / width - down, height);
-        int x = Math.floorMod(position % width - right, width);
-        return position - position % (height * width) + y * width + x;
+    /** Copies an array of shape [C, H, W] with a cyclic shift. */
+    private static void shift(Object source, Object target, int[] shape, int down, int right) {
+        int height = shape[1];
+        int width = shape[2];
+        int wrapped = Math.floorMod(right, width);
+        for (int line = 0; line < shape[0] * height; line++) {
+            int from = (line - line % height + Math.floorMod(line - down, height)) * width;
+            System.arraycopy(source, from, target, line * width + wrapped, width - wrapped);
+            System.arraycopy(source, from + width - wrapped, target, line * width, wrapped);
+        }
     }
 }

@@ -1,16 +1,13 @@
 package org.asyndgan.core.site;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Unlabelled;
-import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.architecture.InputLayout;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 
@@ -19,40 +16,27 @@ public final class DiscriminatorInput {
 
     private final FloatTensor masks;
     private final NamedTensors tensors;
-    private final DiscriminatorArchitecture architecture;
+    private final InputLayout layout;
     private final List<DiscriminatorAugmentation> changes;
     private final List<Unlabelled> unlabelled;
 
-    private DiscriminatorInput(RunSettings run, List<TrainingSample> samples, List<DiscriminatorAugmentation> changes) {
+    DiscriminatorInput(RunSettings run, List<AugmentedSample> augmented) {
+        List<TrainingSample> samples =
+                augmented.stream().map(AugmentedSample::applied).toList();
         FloatTensor images =
                 stack(samples.stream().map(sample -> sample.unlabelled().blanked(sample.image(), -1)));
         this.masks = stack(samples.stream()
                 .map(sample -> sample.unlabelled().blanked(sample.labels().oneHot(), 0)));
-        this.architecture = run.discriminatorNetwork();
-        this.tensors = architecture.inputs(masks, images);
-        this.changes = changes;
+        this.layout = run.discriminatorNetwork().inputs();
+        this.tensors = layout.of(masks, images);
+        this.changes = augmented.stream().map(AugmentedSample::augmentation).toList();
         this.unlabelled = samples.stream().map(TrainingSample::unlabelled).toList();
     }
 
-    /** Wraps real samples unchanged, because {@link RealSamples} has already augmented them. */
-    public static DiscriminatorInput real(RunSettings run, List<TrainingSample> samples) {
-        return new DiscriminatorInput(run, samples, List.of());
-    }
-
-    /** Wraps synthetic samples, augmented if enabled. The transforms depend only on D's step, so replays match. */
-    public static DiscriminatorInput synthetic(RunSettings run, List<TrainingSample> samples, long step) {
-        if (!run.discriminator().augmented()) {
-            return new DiscriminatorInput(run, samples, List.of());
-        }
-        SplittableRandom random = new Seed(step).at("synthetic").random();
-        List<DiscriminatorAugmentation> changes = new ArrayList<>();
-        List<TrainingSample> changed = new ArrayList<>();
-        for (TrainingSample sample : samples) {
-            var change = DiscriminatorAugmentation.sample(random, run.patchSize());
-            changes.add(change);
-            changed.add(change.apply(sample));
-        }
-        return new DiscriminatorInput(run, changed, changes);
+    /** Wraps samples without augmenting them. */
+    public static DiscriminatorInput of(RunSettings run, List<TrainingSample> samples) {
+        return new DiscriminatorInput(
+                run, samples.stream().map(AugmentedSample::unchanged).toList());
     }
 
     /** Returns the one-hot masks x, with shape [B, K, H, W]. */
@@ -67,17 +51,18 @@ public final class DiscriminatorInput {
 
     /** Backpropagates through D's pass over these inputs to the images before augmentation, [B, C, H, W]. */
     public FloatTensor imageGradient(Network network, NamedTensors outputGradients) {
-        return toImages(architecture.imageGradient(network, outputGradients));
+        return toImages(layout.imageGradient(network, outputGradients, masks.dim(1)));
     }
 
     /** Backpropagates through the blanking and the augmentation. */
     FloatTensor toImages(FloatTensor ofImages) {
-        if (changes.isEmpty() && unlabelled.stream().allMatch(Unlabelled::isEmpty)) {
+        if (changes.stream().allMatch(DiscriminatorAugmentation.NONE::equals)
+                && unlabelled.stream().allMatch(Unlabelled::isEmpty)) {
             return ofImages;
         }
         return stack(IntStream.range(0, unlabelled.size()).mapToObj(i -> {
             FloatTensor known = unlabelled.get(i).blanked(ofImages.row(i), 0);
-            return changes.isEmpty() ? known : changes.get(i).backward(known);
+            return changes.get(i).backward(known);
         }));
     }
 

@@ -13,10 +13,10 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.ParallelFor;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.HalfLoss;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -97,7 +97,7 @@ final class DpSgdStep {
         }
         history = next;
         steps++;
-        List<TrainingSample> samples = poissonSample(account.keyedRandom().at("units of a step", history.bytes()));
+        List<AugmentedSample> samples = poissonSample(account.keyedRandom().at("units of a step", history.bytes()));
         double[] sum = new double[network.parameters().count()];
         HalfLoss result = addClipped(samples, masks.samplesOf(batch).get(0), sum);
         network.parameters().assignGradients(noisyHalf(sum));
@@ -116,8 +116,8 @@ final class DpSgdStep {
      * Poisson-samples the units and returns one sample from each. Every unit consumes exactly one random number, which
      * also determines its view, orientation and augmentation, so removing a unit changes the sum by at most C.
      */
-    List<TrainingSample> poissonSample(RandomGenerator keyedRandom) {
-        List<TrainingSample> samples = new ArrayList<>();
+    List<AugmentedSample> poissonSample(RandomGenerator keyedRandom) {
+        List<AugmentedSample> samples = new ArrayList<>();
         for (List<Integer> unit : training.units()) {
             SplittableRandom own = new SplittableRandom(keyedRandom.nextLong());
             if (own.nextDouble() < training.rate()) {
@@ -129,32 +129,23 @@ final class DpSgdStep {
     }
 
     /** Adds the clipped gradients to {@code sum}. The batch is padded with a synthetic sample that has no effect. */
-    HalfLoss addClipped(List<TrainingSample> samples, TrainingSample padding, double[] sum) {
+    HalfLoss addClipped(List<AugmentedSample> samples, TrainingSample padding, double[] sum) {
         int rowsPerPass = run.batchSize();
         int rows = Math.max(training.rows(), samples.size());
         double value = 0;
         double realness = 0;
         for (int first = 0; first < rows; first += rowsPerPass) {
-            List<TrainingSample> pass = new ArrayList<>();
+            List<AugmentedSample> pass = new ArrayList<>();
             for (int row = first; row < first + rowsPerPass; row++) {
-                pass.add(row < samples.size() ? samples.get(row) : padding);
+                pass.add(row < samples.size() ? samples.get(row) : AugmentedSample.unchanged(padding));
             }
-            DiscriminatorInput input = DiscriminatorInput.real(run, pass);
-            NamedTensors logits = network.forward(input.tensors());
-            List<NamedTensors> gradients = new ArrayList<>();
-            for (int row = 0; row < rowsPerPass; row++) {
-                NamedTensors own = logits.rows(row, row + 1);
-                FloatTensor mask = input.masks().rows(row, row + 1);
-                DiscriminatorLoss.Result result = loss.ofDiscriminator(own, mask, true);
-                gradients.add(result.gradient());
-                if (first + row < samples.size()) {
-                    value += result.value() / samples.size();
-                    realness += loss.realness(own, mask) / samples.size();
-                }
+            int counting = Math.min(rowsPerPass, samples.size() - first);
+            List<HalfLoss> losses = HostBatch.unlessOnDevice(run, network, loss, pass)
+                    .perSampleGradients((row, gradient) -> add(gradient, sum, row < counting));
+            for (int row = 0; row < counting; row++) {
+                value += losses.get(row).value() / samples.size();
+                realness += losses.get(row).realness() / samples.size();
             }
-            int counting = samples.size() - first;
-            network.perSampleGradients(
-                    NamedTensors.concatRows(gradients), (row, gradient) -> add(gradient, sum, row < counting));
         }
         return Double.isFinite(value) ? new HalfLoss(value, realness) : new HalfLoss(0, 0);
     }

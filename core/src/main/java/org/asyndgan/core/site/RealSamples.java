@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.asyndgan.base.Prefetcher;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
@@ -16,18 +17,19 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 public interface RealSamples {
 
     /** Returns the samples for a step of D, counted from 0. The result is deterministic. */
-    List<TrainingSample> at(long step);
+    List<AugmentedSample> at(long step);
 
     /**
      * Selects {@code batchSize} samples per step, uniformly and without replacement until all have been used.
+     * Those of the next step are read on another thread.
      *
      * @param keyedRandom the site's secret generator for this run, so that no one else can predict the selection
      */
     static RealSamples of(RunSettings run, SharedMasks masks, KeyedRandom keyedRandom) {
         List<String> ids = masks.ids();
-        return step -> {
+        RealSamples direct = step -> {
             RandomGenerator random = keyedRandom.at("real pairs", step);
-            List<TrainingSample> samples = new ArrayList<>();
+            List<AugmentedSample> samples = new ArrayList<>();
             Set<Integer> used = new HashSet<>();
             while (samples.size() < run.batchSize()) {
                 int index = random.nextInt(ids.size());
@@ -37,14 +39,13 @@ public interface RealSamples {
             }
             return samples;
         };
+        return new Prefetcher<>(direct::at, 1)::get;
     }
 
     /** Returns a mask's real sample in a random orientation that the run allows, augmented if enabled. */
-    static TrainingSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
+    static AugmentedSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
         TrainingSample sample = masks.sample(
                 new MaskUse(mask, run.image().symmetry().sample(random).element()));
-        return run.discriminator().augmented()
-                ? DiscriminatorAugmentation.sample(random, run.patchSize()).apply(sample)
-                : sample;
+        return AugmentedSample.of(run, sample, random);
     }
 }

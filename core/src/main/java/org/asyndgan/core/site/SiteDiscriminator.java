@@ -15,9 +15,9 @@ import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
-import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.device.DiscriminatorBatch;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.HalfLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 
@@ -119,15 +119,15 @@ public final class SiteDiscriminator {
             warmUp();
         }
         lastAnswered = batch.generatedBy();
-        DiscriminatorInput fake = DiscriminatorInput.synthetic(run, masks.samplesOf(batch), steps);
+        DiscriminatorBatch fake = batchOf(AugmentedSample.synthetic(run, masks.samplesOf(batch), steps));
 
         HalfLoss onReal = privacy.isPresent() ? privacy.get().learn(batch) : ahead.orElseGet(this::learnReal);
-        HalfLoss onFake = learn(fake, /* isReal= */ false);
+        HalfLoss onFake = fake.learn(/* isReal= */ false);
         descend();
         answers++;
 
-        DiscriminatorLoss.Result adversarial = loss.ofGenerator(network.forward(fake.tensors()), fake.masks());
-        FloatTensor gradient = masks.blanked(fake.imageGradient(network, adversarial.gradient()), 0);
+        DiscriminatorBatch.GeneratorLoss adversarial = fake.generatorLoss();
+        FloatTensor gradient = masks.blanked(adversarial.gradient(), 0);
 
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
@@ -143,13 +143,15 @@ public final class SiteDiscriminator {
 
     private void warmUp() {
         for (int i = 0; i < warmUp.steps(); i++) {
-            List<TrainingSample> real = realSamples.at(steps);
+            List<AugmentedSample> real = realSamples.at(steps);
             network.parameters().zeroGradients();
-            learn(DiscriminatorInput.real(run, real), /* isReal= */ true);
-            List<TrainingSample> distorted = warmUp.distort(real, steps).stream()
-                    .map(sample -> sample.withImage(masks.blanked(sample.image(), -1)))
-                    .toList();
-            learn(DiscriminatorInput.real(run, distorted), /* isReal= */ false);
+            batchOf(real).learn(/* isReal= */ true);
+            List<AugmentedSample> distorted =
+                    warmUp.distort(real.stream().map(AugmentedSample::applied).toList(), steps).stream()
+                            .map(sample -> sample.withImage(masks.blanked(sample.image(), -1)))
+                            .map(AugmentedSample::unchanged)
+                            .toList();
+            batchOf(distorted).learn(/* isReal= */ false);
             descend();
         }
     }
@@ -185,15 +187,11 @@ public final class SiteDiscriminator {
 
     private HalfLoss learnReal() {
         network.parameters().zeroGradients();
-        return learn(DiscriminatorInput.real(run, realSamples.at(steps)), /* isReal= */ true);
+        return batchOf(realSamples.at(steps)).learn(/* isReal= */ true);
     }
 
-    /** Adds ½ ∂ℓ/∂θ to the gradient of D's weights θ. */
-    private HalfLoss learn(DiscriminatorInput input, boolean isReal) {
-        NamedTensors logits = network.forward(input.tensors());
-        DiscriminatorLoss.Result result = loss.ofDiscriminator(logits, input.masks(), isReal);
-        network.accumulateGradients(result.gradient().times(0.5));
-        return new HalfLoss(result.value(), loss.realness(logits, input.masks()));
+    private DiscriminatorBatch batchOf(List<AugmentedSample> samples) {
+        return HostBatch.unlessOnDevice(run, network, loss, samples);
     }
 
     /** Whether {@link #answer} would give a gradient instead of a refusal. */

@@ -34,6 +34,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.TinySites;
+import org.asyndgan.core.site.AugmentedSample;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
@@ -191,7 +192,7 @@ class ReferenceStepTest {
             String name = "step" + step + ".site." + batch.id().site();
             inputs.put(
                     name + ".mask",
-                    DiscriminatorInput.real(RUN, site.masks().samplesOf(batch)).masks());
+                    DiscriminatorInput.of(RUN, site.masks().samplesOf(batch)).masks());
             inputs.put(name + ".real", site.real(batch.masks()));
             SiteGradient answer = site.answer(batch);
             results.put(
@@ -214,7 +215,14 @@ class ReferenceStepTest {
                 id,
                 d,
                 masks,
-                new SiteDiscriminator(RUN, d, adam, masks, step -> pairs, WarmUp.NONE, Optional.empty()),
+                new SiteDiscriminator(
+                        RUN,
+                        d,
+                        adam,
+                        masks,
+                        step -> pairs.stream().map(AugmentedSample::unchanged).toList(),
+                        WarmUp.NONE,
+                        Optional.empty()),
                 pairs);
     }
 

@@ -8,12 +8,14 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.segmentation.SampleAugmentation.Change;
 import org.asyndgan.core.segmentation.SampleAugmentation.Kind;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.device.SampleTransforms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,7 +79,7 @@ class SampleAugmentationTest {
     void contrastMovesIntensitiesAwayFromOrToTheirMean() {
         float[] values = {0, 0.5f, -0.5f, 0, 0, 1, -1, 0};
 
-        Intensities.changeContrast(values, 4, 0.5);
+        transform(values, 2, 2, sample -> sample.changeContrast(0.5));
 
         // Means 0 of both planes of four; each distance is halved.
         assertThat(values).containsExactly(0, 0.25f, -0.25f, 0, 0, 0.5f, -0.5f, 0);
@@ -89,7 +91,7 @@ class SampleAugmentationTest {
         float[] values = new float[side * side];
         values[side / 2 * side + side / 2] = 1;
 
-        Intensities.blur(values, side, side, 2);
+        transform(values, side, side, sample -> sample.blur(SampleAugmentation.gaussianKernel(2)));
 
         double sum = 0;
         double variance = 0;
@@ -107,7 +109,7 @@ class SampleAugmentationTest {
     void noiseHasItsDeviation() {
         float[] values = new float[10_000];
 
-        Intensities.addNoise(values, 0.3, new SplittableRandom(1));
+        transform(values, 100, 100, sample -> sample.addNoise(0.3, new SplittableRandom(1)));
 
         double squares = 0;
         for (float value : values) {
@@ -121,7 +123,7 @@ class SampleAugmentationTest {
     void coarsePixelsAreReadAtTheNearestAndInterpolated() {
         float[] line = {0, 1, 2, 3};
 
-        Intensities.coarsen(line, 1, 4, 2);
+        transform(line, 1, 4, sample -> sample.coarsen(1, 2));
 
         // Pixels of length 2 hold what lies at 1 and 3; their middles are at 0.5 and 2.5, and 1 and 2 lie a quarter of
         // the way in.
@@ -222,5 +224,13 @@ class SampleAugmentationTest {
         // One grey pixel, without which a gamma would leave black and white as they are.
         image[0] = -0.5f;
         return new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, 2, labels));
+    }
+
+    private static void transform(float[] values, int height, int width, Consumer<SampleTransforms> transform) {
+        var sample = new HostTransforms(new TrainingSample(
+                FloatTensor.of(values, values.length / (height * width), height, width),
+                LabelMap.generate(height, width, 2, p -> 0)));
+        transform.accept(sample);
+        sample.result().image().copyTo(0, values, 0, values.length);
     }
 }

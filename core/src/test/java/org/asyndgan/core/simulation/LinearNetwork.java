@@ -6,13 +6,13 @@ import java.util.Set;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.HeapWeights;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.device.DiscriminatorBatch;
+import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
 
@@ -51,7 +51,7 @@ public final class LinearNetwork implements Network {
 
     /** Uses the tensor names of the PatchGAN instead of the generator's. */
     public LinearNetwork asDiscriminator() {
-        inputName = PatchDiscriminator.MASK_AND_IMAGE;
+        inputName = DiscriminatorBatch.MASK_AND_IMAGE;
         outputName = PatchLoss.PATCHES;
         return this;
     }

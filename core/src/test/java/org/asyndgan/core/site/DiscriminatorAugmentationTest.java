@@ -10,7 +10,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.junit.jupiter.api.Test;
 
 class DiscriminatorAugmentationTest {
@@ -34,8 +34,8 @@ class DiscriminatorAugmentationTest {
         FloatTensor u = random(2, ROWS, 3, SIDE, SIDE);
         FloatTensor v = random(3, ROWS, 3, SIDE, SIDE);
 
-        FloatTensor moved = shown(RUN, images).tensors().get(DiscriminatorArchitecture.IMAGE);
-        FloatTensor movedFarther = shown(RUN, sum(images, u)).tensors().get(DiscriminatorArchitecture.IMAGE);
+        FloatTensor moved = shown(RUN, images).tensors().get(DiscriminatorBatch.IMAGE);
+        FloatTensor movedFarther = shown(RUN, sum(images, u)).tensors().get(DiscriminatorBatch.IMAGE);
         FloatTensor back = shown(RUN, images).toImages(v);
 
         for (int row = 0; row < ROWS; row++) {
@@ -61,13 +61,13 @@ class DiscriminatorAugmentationTest {
                 })
                 .toList();
 
-        DiscriminatorInput changed = DiscriminatorInput.synthetic(RUN, pairs, 7);
+        DiscriminatorInput changed = new DiscriminatorInput(RUN, AugmentedSample.synthetic(RUN, pairs, 7));
 
         assertThat(changed.masks())
-                .isNotEqualTo(DiscriminatorInput.real(RUN, pairs).masks());
+                .isNotEqualTo(DiscriminatorInput.of(RUN, pairs).masks());
         FloatTensor foreground = changed.masks().channels(1, 2);
         for (int p = 0; p < foreground.size(); p++) {
-            assertThat(changed.tensors().get(DiscriminatorArchitecture.IMAGE).at(p) > -1)
+            assertThat(changed.tensors().get(DiscriminatorBatch.IMAGE).at(p) > -1)
                     .isEqualTo(foreground.at(p) == 1);
         }
     }
@@ -78,7 +78,7 @@ class DiscriminatorAugmentationTest {
         FloatTensor same = FloatTensor.concatRows(
                 IntStream.range(0, ROWS).mapToObj(row -> one).toList());
 
-        FloatTensor shown = shown(RUN, same).tensors().get(DiscriminatorArchitecture.IMAGE);
+        FloatTensor shown = shown(RUN, same).tensors().get(DiscriminatorBatch.IMAGE);
 
         assertThat(IntStream.range(0, ROWS)
                         .mapToObj(row -> List.of(
@@ -92,8 +92,7 @@ class DiscriminatorAugmentationTest {
     void leavesImagesAloneUnlessAskedFor() {
         FloatTensor images = random(6, 2, 1, SIDE, SIDE);
 
-        assertThat(shown(PLAIN, images).tensors().get(DiscriminatorArchitecture.IMAGE))
-                .isEqualTo(images);
+        assertThat(shown(PLAIN, images).tensors().get(DiscriminatorBatch.IMAGE)).isEqualTo(images);
         assertThat(shown(PLAIN, images).toImages(images)).isEqualTo(images);
     }
 
@@ -102,7 +101,7 @@ class DiscriminatorAugmentationTest {
         List<TrainingSample> pairs = IntStream.range(0, images.dim(0))
                 .mapToObj(row -> new TrainingSample(images.row(row), blank))
                 .toList();
-        return DiscriminatorInput.synthetic(run, pairs, 7);
+        return new DiscriminatorInput(run, AugmentedSample.synthetic(run, pairs, 7));
     }
 
     private static FloatTensor random(long seed, int... shape) {

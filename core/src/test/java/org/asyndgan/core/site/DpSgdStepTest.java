@@ -23,12 +23,12 @@ import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.core.simulation.WatchedNetwork;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchLoss;
+import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,9 @@ class DpSgdStepTest {
         int both = 0;
         RandomGenerator keyedRandom = new Seed(5).random();
         for (int step = 0; step < 2000; step++) {
-            List<TrainingSample> drawn = half.poissonSample(keyedRandom);
+            List<TrainingSample> drawn = half.poissonSample(keyedRandom).stream()
+                    .map(AugmentedSample::applied)
+                    .toList();
             assertThat(drawn.size()).isLessThanOrEqualTo(2);
             both += drawn.size() == 2 ? 1 : 0;
             drawn.forEach(pair -> counts.merge(pair.image(), 1, Integer::sum));
@@ -168,7 +170,7 @@ class DpSgdStepTest {
         return half(run, new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(), training(UNITS, expected, 1))
                 .poissonSample(new Seed(seed).random())
                 .stream()
-                .map(TrainingSample::image)
+                .map(sample -> sample.applied().image())
                 .toList();
     }
 
@@ -241,7 +243,8 @@ class DpSgdStepTest {
 
     private double[] sum(Network network, List<TrainingSample> pairs) {
         double[] sum = new double[network.parameters().count()];
-        half(RUN, network, training(UNITS, 2, 1)).addClipped(pairs, all.get(0), sum);
+        half(RUN, network, training(UNITS, 2, 1))
+                .addClipped(pairs.stream().map(AugmentedSample::unchanged).toList(), all.get(0), sum);
         return sum;
     }
 
@@ -260,7 +263,7 @@ class DpSgdStepTest {
     private static float[] alone(Network network, TrainingSample pair) {
         FloatTensor x = row(pair.labels().oneHot());
         NamedTensors logits = network.forward(
-                NamedTensors.of(PatchDiscriminator.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(pair.image()))));
+                NamedTensors.of(DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(pair.image()))));
         DiscriminatorLoss.Result result = LOSS.ofDiscriminator(logits, x, true);
         network.parameters().zeroGradients();
         network.accumulateGradients(result.gradient());

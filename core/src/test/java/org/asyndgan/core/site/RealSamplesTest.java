@@ -18,7 +18,6 @@ import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +89,7 @@ class RealSamplesTest {
         return RealSamples.of(TinySite.RUN.with("batchSize", batchSize), masks, TinySite.RANDOM);
     }
 
-    private static List<FloatTensor> images(List<TrainingSample> pairs) {
-        return pairs.stream().map(TrainingSample::image).toList();
+    private static List<FloatTensor> images(List<AugmentedSample> pairs) {
+        return pairs.stream().map(sample -> sample.applied().image()).toList();
     }
 }

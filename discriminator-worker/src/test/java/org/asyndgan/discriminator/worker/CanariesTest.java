@@ -30,12 +30,12 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.backend.HeapWeights;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.device.DiscriminatorBatch;
+import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
@@ -161,7 +161,7 @@ class CanariesTest {
 
         @Override
         public Set<String> inputNames() {
-            return Set.of(PatchDiscriminator.MASK_AND_IMAGE);
+            return Set.of(DiscriminatorBatch.MASK_AND_IMAGE);
         }
 
         @Override
@@ -171,7 +171,7 @@ class CanariesTest {
 
         @Override
         public NamedTensors forward(NamedTensors inputs, long... sampleSeeds) {
-            input = inputs.get(PatchDiscriminator.MASK_AND_IMAGE);
+            input = inputs.get(DiscriminatorBatch.MASK_AND_IMAGE);
             return NamedTensors.of(PatchLoss.PATCHES, FloatTensor.zeros(input.dim(0), 1, 1, 1));
         }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
@@ -36,6 +37,17 @@ public record TrainingSample(FloatTensor image, LabelMap labels, Unlabelled unla
     /** Applies one geometric transform to the image and to its annotation. */
     public TrainingSample transformed(UnaryOperator<FloatTensor> ofImage, UnaryOperator<LabelMap> ofLabels) {
         return new TrainingSample(ofImage.apply(image), ofLabels.apply(labels), unlabelled.transformed(ofLabels));
+    }
+
+    /** Returns the class of each pixel in row-major order, or −1 where it is unknown. */
+    public ByteBuffer knownLabels() {
+        byte[] classes = labels.toArray();
+        if (!unlabelled.isEmpty()) {
+            for (int p = 0; p < classes.length; p++) {
+                classes[p] = unlabelled.isUnknown(p) ? -1 : classes[p];
+            }
+        }
+        return ByteBuffer.wrap(classes);
     }
 
     public boolean hasForeground() {

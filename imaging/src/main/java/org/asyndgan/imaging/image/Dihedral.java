@@ -80,11 +80,11 @@ public record Dihedral(int element) {
         return row * width + (mirrors() ? width - 1 - column : column);
     }
 
-    private int turns() {
+    public int turns() {
         return element & 3;
     }
 
-    private boolean mirrors() {
+    public boolean mirrors() {
         return (element & 4) != 0;
     }
 

@@ -19,12 +19,17 @@ public final class Warp {
     private final double[] rows;
     private final double[] columns;
 
-    /** Creates an affine warp: a counter-clockwise rotation, a scaling (above 1 enlarges) and a shift in pixels. */
-    public Warp(int height, int width, double radians, double scale, double down, double right) {
+    /** Adopts the source coordinates of each pixel, in row-major order. */
+    public Warp(int height, int width, double[] rows, double[] columns) {
         this.height = height;
         this.width = width;
-        this.rows = new double[height * width];
-        this.columns = new double[height * width];
+        this.rows = rows;
+        this.columns = columns;
+    }
+
+    /** Creates an affine warp: a counter-clockwise rotation, a scaling (above 1 enlarges) and a shift in pixels. */
+    public Warp(int height, int width, double radians, double scale, double down, double right) {
+        this(height, width, new double[height * width], new double[height * width]);
         double cosine = Math.cos(radians) / scale;
         double sine = Math.sin(radians) / scale;
         double middleRow = (height - 1) / 2.0;
@@ -36,6 +41,16 @@ public final class Warp {
             rows[p] = middleRow + cosine * y + sine * x;
             columns[p] = middleColumn + cosine * x - sine * y;
         }
+    }
+
+    /** The source row of each pixel. */
+    public double[] rows() {
+        return rows.clone();
+    }
+
+    /** The source column of each pixel. */
+    public double[] columns() {
+        return columns.clone();
     }
 
     /**

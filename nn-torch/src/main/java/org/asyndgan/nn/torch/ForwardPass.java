@@ -159,7 +159,7 @@ final class ForwardPass {
      */
     private Tensor dropoutFactors(Dropout layer, Tensor x) {
         if (libtorch.isOnGpu()) {
-            return DeviceDropout.factors(libtorch, layer, sampleSeeds, x.numel() / x.size(0))
+            return DeviceRandom.dropoutFactors(libtorch, layer, sampleSeeds, x.numel() / x.size(0))
                     .view_as(x);
         }
         float[] factors = new float[Math.toIntExact(x.numel())];

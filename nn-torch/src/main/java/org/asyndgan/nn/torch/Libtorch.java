@@ -1,11 +1,14 @@
 package org.asyndgan.nn.torch;
 
+import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.kernel.Threads;
+import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.FloatPointer;
 import org.bytedeco.javacpp.Loader;
 import org.bytedeco.javacpp.PointerScope;
@@ -181,12 +184,23 @@ final class Libtorch {
 
     /** Copies as many leading elements of an array to the device as the shape requires. */
     Tensor upload(float[] values, long... shape) {
-        return transfer(values, shape).to(type);
+        return transfer(FloatBuffer.wrap(values), shape).to(type);
     }
 
     Tensor upload(FloatTensor values) {
-        return upload(
-                values.toArray(), Arrays.stream(values.shape()).asLongStream().toArray());
+        return transfer(
+                        values.buffer(),
+                        Arrays.stream(values.shape()).asLongStream().toArray())
+                .to(type);
+    }
+
+    /** Copies signed bytes to the device, and converts them to floating point there. */
+    Tensor upload(ByteBuffer values, long... shape) {
+        Tensor host = torch.empty(shape, new TensorOptions(ScalarType.Char), null);
+        try (BytePointer data = host.data_ptr_char()) {
+            data.capacity(host.numel()).asBuffer().put(values.duplicate());
+        }
+        return host.to(device, ScalarType.Char).to(type);
     }
 
     /** Copies integers to the device. */
@@ -203,11 +217,10 @@ final class Libtorch {
     }
 
     /** Uploads values as float32. A GPU copy is asynchronous; libtorch retains the host buffer until it ends. */
-    private Tensor transfer(float[] values, long... shape) {
-
+    private Tensor transfer(FloatBuffer values, long... shape) {
         Tensor host = torch.empty(shape, hostMemory, null);
         try (FloatPointer data = host.data_ptr_float()) {
-            data.put(values, 0, Math.toIntExact(host.numel()));
+            data.capacity(host.numel()).asBuffer().put(values.limit(Math.toIntExact(host.numel())));
         }
         return host.to(device, ScalarType.Float, true, false, null);
     }

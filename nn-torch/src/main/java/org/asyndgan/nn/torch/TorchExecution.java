@@ -2,13 +2,15 @@ package org.asyndgan.nn.torch;
 
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundGraph;
 import org.asyndgan.nn.backend.Execution;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.backend.Weights;
+import org.asyndgan.nn.device.DeviceTraining;
+import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Workspace;
@@ -94,6 +96,11 @@ final class TorchExecution implements Execution {
             accumulateGradients(outputGradients.rows(row, row + 1));
             use.accept(row, weights.gradients());
         }
+    }
+
+    @Override
+    public Optional<DeviceTraining> onDevice() {
+        return Optional.of(new TorchTraining(libtorch, network, weights));
     }
 
     @Override

@@ -1,28 +1,16 @@
 package org.asyndgan.nn.architecture;
 
 import java.util.List;
-import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.Architecture;
-import org.asyndgan.nn.network.Network;
 
 /** A discriminator: its network, its inputs and its loss. {@link DiscriminatorKind} lists the implementations. */
 public interface DiscriminatorArchitecture extends Architecture {
 
-    /** The input that receives the images, unless {@link #imageGradient} is overridden. */
-    String IMAGE = "image";
-
-    /**
-     * Makes the network's inputs. Each row may depend only on the same row of the arguments, as DP-SGD requires.
-     *
-     * @param masks one-hot, [B, K, H, W]
-     * @param images [B, C, H, W] in [−1, 1]
-     */
-    NamedTensors inputs(FloatTensor masks, FloatTensor images);
-
-    /** Backpropagates through the network's last pass and {@link #inputs}, and returns ∂L/∂images. */
-    default FloatTensor imageGradient(Network network, NamedTensors outputGradients) {
-        return network.inputGradient(IMAGE, outputGradients);
+    /** The inputs that the forward function declares. */
+    default InputLayout inputs() {
+        return InputLayout.SEPARATE;
     }
 
     /**

@@ -2,12 +2,14 @@ package org.asyndgan.nn.architecture;
 
 import static org.asyndgan.nn.layer.Activation.LEAKY_RELU;
 
-import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.ProjectionLoss;
 
 /**
  * The default discriminator. Maps images [B, C, H, W] and masks to one logit per class at a half, a quarter and an
@@ -18,19 +20,13 @@ import org.asyndgan.nn.layer.Conv2d.Geometry;
  */
 public record MultiScaleDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
 
-    private static final String MASK = "mask";
     private static final float DETAIL_GAIN = 8;
-
-    @Override
-    public NamedTensors inputs(FloatTensor masks, FloatTensor images) {
-        return NamedTensors.of(IMAGE, images).with(MASK, masks);
-    }
 
     @Override
     public void forward(Graph graph) {
         int width = options.width();
-        Value image = graph.input(IMAGE, options.channels());
-        Value mask = graph.input(MASK, options.classes());
+        Value image = graph.input(DiscriminatorBatch.IMAGE, options.channels());
+        Value mask = graph.input(DiscriminatorBatch.MASK, options.classes());
 
         Value half = conv(image.concat(image.highPass(DETAIL_GAIN)), "down.0", width, 4, 2)
                 .activate(LEAKY_RELU);

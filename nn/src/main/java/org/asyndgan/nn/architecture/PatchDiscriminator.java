@@ -1,13 +1,14 @@
 package org.asyndgan.nn.architecture;
 
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.ResnetGenerator.Init;
+import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
-import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 
 /**
  * A site's discriminator (PatchGAN). Maps a mask and image [B, K + C, H, W] to logits [B, 1, H', W'], one for each
@@ -19,27 +20,18 @@ import org.asyndgan.nn.network.Network;
  */
 public record PatchDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
 
-    /** The input, [B, K + C, H, W]. */
-    public static final String MASK_AND_IMAGE = "mask and image";
-
     private static final int KERNEL = 4;
     private static final int PADDING = 1;
     private static final int MAX_DOUBLINGS = 3;
 
     @Override
-    public NamedTensors inputs(FloatTensor masks, FloatTensor images) {
-        return NamedTensors.of(MASK_AND_IMAGE, FloatTensor.concatChannels(masks, images));
-    }
-
-    @Override
-    public FloatTensor imageGradient(Network network, NamedTensors outputGradients) {
-        FloatTensor gradient = network.inputGradient(MASK_AND_IMAGE, outputGradients);
-        return gradient.channels(options.classes(), gradient.dim(1));
+    public InputLayout inputs() {
+        return InputLayout.CONCATENATED;
     }
 
     @Override
     public void forward(Graph graph) {
-        Value x = graph.input(MASK_AND_IMAGE, options.classes() + options.channels());
+        Value x = graph.input(DiscriminatorBatch.MASK_AND_IMAGE, options.classes() + options.channels());
         x = conv(x, 0, options.width(), 2).activate(Activation.LEAKY_RELU);
         int module = 2;
         for (int layer = 1; layer <= options.layers(); layer++) {

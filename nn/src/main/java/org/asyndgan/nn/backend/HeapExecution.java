@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundShape.Bound;
+import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.ParameterVector;

@@ -11,7 +11,8 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.device.DeviceTraining;
+import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.layer.BatchShape;
@@ -148,6 +149,12 @@ final class GraphNetwork implements Network {
 
     private String name() {
         return graph.name();
+    }
+
+    @Override
+    public Optional<DeviceTraining> onDevice() {
+        requireOpen();
+        return execution.onDevice();
     }
 
     @Override

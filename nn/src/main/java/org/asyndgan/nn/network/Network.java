@@ -3,7 +3,8 @@ package org.asyndgan.nn.network;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.device.DeviceTraining;
+import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.NamedTensors;
 
 /**
@@ -60,6 +61,11 @@ public interface Network extends AutoCloseable {
      * @return empty if memory is short or there is no pass; otherwise a pass that the caller must resume or close
      */
     default Optional<SavedPass> keep() {
+        return Optional.empty();
+    }
+
+    /** Returns passes that include augmentation and loss, if the engine can compute those on its device. */
+    default Optional<DeviceTraining> onDevice() {
         return Optional.empty();
     }
 

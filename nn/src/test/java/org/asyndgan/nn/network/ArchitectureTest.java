@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.junit.jupiter.api.Test;
 
 /** Named inputs and outputs, on every engine. */
@@ -66,10 +66,11 @@ class ArchitectureTest {
             double previous = Double.POSITIVE_INFINITY;
             for (int step = 0; step < 5; step++) {
                 FloatTensor image = g.forward(inputs).get(GeneratorArchitecture.IMAGE);
-                var result = loss.ofGenerator(d.forward(discriminator.inputs(mask, image)), mask);
+                var result = loss.ofGenerator(d.forward(discriminator.inputs().of(mask, image)), mask);
                 g.parameters().zeroGradients();
                 g.accumulateGradients(NamedTensors.of(
-                        GeneratorArchitecture.IMAGE, discriminator.imageGradient(d, result.gradient())));
+                        GeneratorArchitecture.IMAGE,
+                        discriminator.inputs().imageGradient(d, result.gradient(), mask.dim(1))));
                 adam.step(1e-3);
 
                 assertThat(result.value()).isLessThan(previous);

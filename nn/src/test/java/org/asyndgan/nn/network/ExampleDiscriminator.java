@@ -1,14 +1,15 @@
 package org.asyndgan.nn.network;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
-import org.asyndgan.nn.architecture.PatchLoss;
+import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 
 /** A discriminator with two inputs and three heads at different resolutions. */
 public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
@@ -16,14 +17,9 @@ public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) im
     public static final ExampleDiscriminator SMALL = new ExampleDiscriminator(new Options(3, 1, 4, 3));
 
     @Override
-    public NamedTensors inputs(FloatTensor masks, FloatTensor images) {
-        return NamedTensors.of(IMAGE, images).with("mask", masks);
-    }
-
-    @Override
     public void forward(Graph graph) {
-        Value half = down(graph.input(IMAGE, options.channels()), "down.0");
-        Value mask = graph.input("mask", options.classes());
+        Value half = down(graph.input(DiscriminatorBatch.IMAGE, options.channels()), "down.0");
+        Value mask = graph.input(DiscriminatorBatch.MASK, options.classes());
         Value quarter = down(half.concat(mask.averagePool()), "down.1");
         Value eighth = down(quarter, "down.2");
         graph.output("fine", head(half, "head.0"));

@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.AdversarialLoss;
-import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiceCeLoss;
 import org.junit.jupiter.api.Test;
 
 /** Whole networks against PyTorch: src/test/golden/golden.py made the numbers. */

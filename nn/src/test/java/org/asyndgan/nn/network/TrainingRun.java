@@ -2,12 +2,12 @@ package org.asyndgan.nn.network;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.AdversarialLoss;
-import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.DiceCeLoss;
 
 /**
  * Twenty steps of everything that trains: a generator with dropout against a discriminator, and a

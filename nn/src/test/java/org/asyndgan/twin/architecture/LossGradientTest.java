@@ -5,9 +5,18 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.graph.NamedTensors;
 import org.asyndgan.twin.kernel.CounterRandom;
+import org.asyndgan.twin.loss.AdversarialLoss;
+import org.asyndgan.twin.loss.DiceCeLoss;
+import org.asyndgan.twin.loss.DiscriminatorLoss;
+import org.asyndgan.twin.loss.PatchLoss;
+import org.asyndgan.twin.loss.ProjectionLoss;
 import org.asyndgan.twin.network.Network;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +66,7 @@ class LossGradientTest {
                 i -> (i % plane + i / (3 * plane)) % 3 == i / plane % 3 ? 1 : 0, 2, 3, side, side);
 
         try (Network network = architecture.open(1)) {
-            NamedTensors shapes = network.forward(architecture.inputs(masks, logits(2, 1, side, side)));
+            NamedTensors shapes = network.forward(architecture.inputs().of(masks, logits(2, 1, side, side)));
             NamedTensors outputs = NamedTensors.generate(
                     shapes.names(), name -> logits(shapes.get(name).shape()));
             compareEach(outputs, z -> loss.ofDiscriminator(z, masks, true));

@@ -1,4 +1,4 @@
-package org.asyndgan.nn.architecture;
+package org.asyndgan.nn.loss;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
@@ -20,7 +20,8 @@ public final class DiceCeLoss {
     /** The class of a pixel that takes no part in the loss. */
     public static final int IGNORED = Integer.MIN_VALUE;
 
-    private static final double SMOOTHING = 1;
+    /** The constant s. */
+    public static final double SMOOTHING = 1;
 
     private final FloatTensor logits;
     private final int[] classes;

@@ -2,30 +2,63 @@ package org.asyndgan.core.segmentation;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Warp;
+import org.asyndgan.nn.device.SampleTransforms;
 
-/** In-place intensity transforms for images [C, H, W] in [−1, 1]. */
-final class Intensities {
+/** Transforms one sample in Java. */
+final class HostTransforms implements SampleTransforms {
 
-    private Intensities() {}
+    private final int height;
+    private final int width;
+    private final int plane;
+    private TrainingSample sample;
+    private float[] values;
 
-    /** Applies gamma correction. */
-    static void raise(float[] values, double gamma) {
+    HostTransforms(TrainingSample sample) {
+        this.height = sample.labels().height();
+        this.width = sample.labels().width();
+        this.plane = height * width;
+        this.sample = sample;
+        this.values = sample.image().toArray();
+    }
+
+    /** Returns the transformed sample, after which no transform may follow. */
+    TrainingSample result() {
+        return sample.withImage(FloatTensor.adopt(values, sample.image().shape()));
+    }
+
+    @Override
+    public void warp(double[] rows, double[] columns) {
+        var warp = new Warp(height, width, rows, columns);
+        sample = result().transformed(warp::of, warp::of);
+        values = sample.image().toArray();
+    }
+
+    @Override
+    public void blank(int channel) {
+        Arrays.fill(values, channel * plane, (channel + 1) * plane, -1);
+    }
+
+    @Override
+    public void correctGamma(double gamma) {
         for (int i = 0; i < values.length; i++) {
             double unit = Math.max(0, (values[i] + 1) / 2);
             values[i] = (float) Math.min(1, Math.pow(unit, gamma) * 2 - 1);
         }
     }
 
-    /** Adds Gaussian noise; the result may exceed [−1, 1]. */
-    static void addNoise(float[] values, double deviation, SplittableRandom random) {
+    @Override
+    public void addNoise(double deviation, SplittableRandom random) {
         for (int i = 0; i < values.length; i++) {
             values[i] += (float) (deviation * random.nextGaussian());
         }
     }
 
-    /** Scales each channel's deviations from its mean, clamped to the channel's original range. */
-    static void changeContrast(float[] values, int plane, double factor) {
+    @Override
+    public void changeContrast(double factor) {
         for (int from = 0; from < values.length; from += plane) {
             double sum = 0;
             float min = values[from];
@@ -43,14 +76,8 @@ final class Intensities {
         }
     }
 
-    /**
-     * Simulates low resolution: nearest-neighbour downsampling, then bilinear upsampling.
-     *
-     * @param factor at least 1
-     */
-    static void coarsen(float[] values, int height, int width, double factor) {
-        int rows = Math.max(1, (int) Math.round(height / factor));
-        int columns = Math.max(1, (int) Math.round(width / factor));
+    @Override
+    public void coarsen(int rows, int columns) {
         float[] coarse = new float[rows * columns];
         for (int from = 0; from < values.length; from += height * width) {
             for (int p = 0; p < coarse.length; p++) {
@@ -63,28 +90,19 @@ final class Intensities {
         }
     }
 
-    /** Separable Gaussian blur with replicated borders. */
-    static void blur(float[] values, int height, int width, double deviation) {
-        double[] kernel = kernel(deviation);
-        for (int plane = 0; plane < values.length; plane += height * width) {
+    @Override
+    public void blur(double[] kernel) {
+        for (int from = 0; from < values.length; from += plane) {
             for (int y = 0; y < height; y++) {
-                blurLine(values, plane + y * width, 1, width, kernel);
+                blurLine(from + y * width, 1, width, kernel);
             }
             for (int x = 0; x < width; x++) {
-                blurLine(values, plane + x, width, height, kernel);
+                blurLine(from + x, width, height, kernel);
             }
         }
     }
 
-    private static double[] kernel(double deviation) {
-        int radius = (int) Math.ceil(3 * deviation);
-        double[] weights = new double[2 * radius + 1];
-        Arrays.setAll(weights, i -> i == radius ? 1 : Math.exp(-Math.pow((i - radius) / deviation, 2) / 2));
-        double sum = Arrays.stream(weights).sum();
-        return Arrays.stream(weights).map(weight -> weight / sum).toArray();
-    }
-
-    private static void blurLine(float[] values, int begin, int stride, int length, double[] kernel) {
+    private void blurLine(int begin, int stride, int length, double[] kernel) {
         int radius = kernel.length / 2;
         float[] line = new float[length];
         for (int at = 0; at < length; at++) {

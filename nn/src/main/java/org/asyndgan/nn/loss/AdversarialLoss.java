@@ -1,4 +1,4 @@
-package org.asyndgan.nn.architecture;
+package org.asyndgan.nn.loss;
 
 import java.util.function.DoubleUnaryOperator;
 import org.asyndgan.base.FloatTensor;

@@ -1,4 +1,4 @@
-package org.asyndgan.nn.architecture;
+package org.asyndgan.nn.loss;
 
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.NamedTensors;

@@ -1,4 +1,4 @@
-package org.asyndgan.nn.architecture;
+package org.asyndgan.nn.loss;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -12,10 +12,10 @@ import org.asyndgan.nn.graph.NamedTensors;
  * the label does in a projection discriminator (Miyato and Koyama 2018).
  *
  * <p>A cell of s × s pixels has the loss Σ_k w_k m_k ℓ(z_k), where m_k is the fraction of its pixels in class k. The
- * result is the mean over the cells, and then over the outputs. A class of frequency f at the site has the weight
+ * result is the mean over the cells, and then over the outputs, which must be ordered from fine to coarse. A class of frequency f at the site has the weight
  * w ∝ 1 / √(f + 0.001), normalised to mean 1 over the site's pixels.
  */
-final class ProjectionLoss implements DiscriminatorLoss {
+public final class ProjectionLoss implements DiscriminatorLoss {
 
     /** Limits the weight of very rare classes. */
     private static final double MIN_FREQUENCY = 1e-3;
@@ -24,7 +24,7 @@ final class ProjectionLoss implements DiscriminatorLoss {
     private final double[] classWeights;
 
     /** Takes the pixel count per class over all masks. */
-    ProjectionLoss(AdversarialLoss loss, long[] pixels) {
+    public ProjectionLoss(AdversarialLoss loss, long[] pixels) {
         double all = Arrays.stream(pixels).sum();
         double mean = Arrays.stream(pixels)
                 .mapToDouble(count -> count / all * weight(count / all))
@@ -33,6 +33,15 @@ final class ProjectionLoss implements DiscriminatorLoss {
         this.classWeights = Arrays.stream(pixels)
                 .mapToDouble(count -> weight(count / all) / mean)
                 .toArray();
+    }
+
+    public AdversarialLoss adversarial() {
+        return loss;
+    }
+
+    /** Returns w, [1, K, 1, 1]. */
+    public FloatTensor classWeights() {
+        return FloatTensor.generate(k -> classWeights[k], 1, classWeights.length, 1, 1);
     }
 
     private static double weight(double frequency) {
@@ -52,10 +61,11 @@ final class ProjectionLoss implements DiscriminatorLoss {
     @Override
     public double realness(NamedTensors outputs, FloatTensor masks) {
         double sum = 0;
+        FloatTensor counts = masks;
         for (FloatTensor logits : outputs.byName().values()) {
-            float[] counts = pixelCounts(masks, logits);
-            for (int i = 0; i < counts.length; i++) {
-                sum += counts[i] == 0 ? 0 : counts[i] * loss.realness(logits.at(i));
+            counts = pixelCounts(counts, logits);
+            for (int i = 0; i < counts.size(); i++) {
+                sum += counts.at(i) == 0 ? 0 : counts.at(i) * loss.realness(logits.at(i));
             }
         }
         return sum / scoredPixels(outputs, masks);
@@ -66,14 +76,15 @@ final class ProjectionLoss implements DiscriminatorLoss {
         double pixels = scoredPixels(outputs, masks);
         double sum = 0;
         Map<String, FloatTensor> gradients = new LinkedHashMap<>();
+        FloatTensor counts = masks;
         for (String name : outputs.names()) {
             FloatTensor logits = outputs.get(name);
             int plane = logits.dim(2) * logits.dim(3);
-            float[] counts = pixelCounts(masks, logits);
+            counts = pixelCounts(counts, logits);
             float[] gradient = new float[logits.size()];
-            for (int i = 0; i < counts.length; i++) {
-                if (counts[i] != 0) {
-                    double weight = counts[i] * classWeights[i / plane % classWeights.length] / pixels;
+            for (int i = 0; i < counts.size(); i++) {
+                if (counts.at(i) != 0) {
+                    double weight = counts.at(i) * classWeights[i / plane % classWeights.length] / pixels;
                     sum += weight * value.applyAsDouble(logits.at(i));
                     gradient[i] = (float) (weight * derivative.applyAsDouble(logits.at(i)));
                 }
@@ -87,20 +98,24 @@ final class ProjectionLoss implements DiscriminatorLoss {
         return (double) outputs.names().size() * masks.size() / masks.dim(1);
     }
 
-    /** Counts the pixels of each class in each cell, in the shape of the logits. */
-    private static float[] pixelCounts(FloatTensor masks, FloatTensor logits) {
+    /** Counts the pixels of each class in each cell of the logits, by summing the counts of finer cells. */
+    private static FloatTensor pixelCounts(FloatTensor finer, FloatTensor logits) {
         int columns = logits.dim(3);
-        int side = masks.dim(3) / columns;
+        int width = finer.dim(3);
+        int side = width / columns;
+        if (side * columns != width) {
+            throw new IllegalArgumentException(
+                    "The logits " + logits + " must be coarser than " + finer + " by a whole factor");
+        }
         float[] counts = new float[logits.size()];
-        int pixel = 0;
-        for (int line = 0; pixel < masks.size(); line++) {
+        for (int line = 0; line < finer.size() / width; line++) {
             int first = line / side * columns;
-            for (int cell = first; cell < first + columns; cell++) {
-                for (int i = 0; i < side; i++) {
-                    counts[cell] += masks.at(pixel++);
+            for (int from = line * width; from < line * width + side; from++) {
+                for (int column = 0; column < columns; column++) {
+                    counts[first + column] += finer.at(from + column * side);
                 }
             }
         }
-        return counts;
+        return FloatTensor.adopt(counts, logits.shape());
     }
 }

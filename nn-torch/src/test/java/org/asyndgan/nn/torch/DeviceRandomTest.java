@@ -8,7 +8,7 @@ import org.bytedeco.pytorch.global.torch.ScalarType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DeviceDropoutTest {
+class DeviceRandomTest {
 
     private static final long[] SEEDS = {5, -6, Long.MIN_VALUE};
     private static final int CHANNELS = 3;
@@ -26,7 +26,7 @@ class DeviceDropoutTest {
 
         Libtorch libtorch = Libtorch.load("cpu", ScalarType.Float);
         try (var scope = new PointerScope()) {
-            assertThat(libtorch.download(DeviceDropout.factors(libtorch, layer, SEEDS, CHANNELS * PLANE)))
+            assertThat(libtorch.download(DeviceRandom.dropoutFactors(libtorch, layer, SEEDS, CHANNELS * PLANE)))
                     .containsExactly(expected);
         }
     }

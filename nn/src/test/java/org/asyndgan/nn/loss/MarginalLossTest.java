@@ -1,4 +1,4 @@
-package org.asyndgan.nn.architecture;
+package org.asyndgan.nn.loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
