@@ -123,7 +123,8 @@ def host_memory():
 def compute():
     """Steps of generator, discriminator and U-Net, milliseconds."""
     table = OUT / "steps.json"
-    said = start("org.openjdk.jmh.Main", "NetworkBenchmark.engine", "-p", f"setting={SETTING}", "-rf", "json", "-rff", str(table))()
+    said = start("org.openjdk.jmh.Main", "NetworkBenchmark.engine", "-p", f"setting={SETTING}",
+                 "-p", "network=GENERATOR,DISCRIMINATOR,UNET,RESNET,PATCH_GAN", "-rf", "json", "-rff", str(table))()
     return {"engine": re.search(r"libtorch \d.*", said)[0], "ms": {
         result["params"]["network"]: round(result["primaryMetric"]["score"], 3) for result in json.loads(table.read_text())}}
 

@@ -1,10 +1,13 @@
 package org.asyndgan.bench;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.bench.Setting.Size;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
@@ -37,7 +40,8 @@ public class EngineSteps {
         System.out.println(Engine.describe());
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
-            case GENERATOR -> generator(size, GeneratorKind.TRANSPOSED);
+            case GENERATOR -> refiner(size);
+            case RESNET -> resnet(size);
             case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.MULTI_SCALE);
             case PATCH_GAN -> discriminator(size, DiscriminatorKind.PATCH);
             case UNET -> uNet(size);
@@ -48,9 +52,33 @@ public class EngineSteps {
         step.run();
     }
 
-    private static Runnable generator(Size size, GeneratorKind kind) {
+    private static Runnable refiner(Size size) {
+        int code = RunSettings.DEFAULT.generator().siteCode();
         GeneratorArchitecture architecture =
-                kind.architecture(size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
+                GeneratorKind.REFINER.architecture(CLASSES, code, size.channels(), size.width(), size.depth(), 0);
+        var condition = new GeneratorArchitecture.Condition(
+                masks(size).rows(0, 1),
+                randomTensor(1, size, size.channels()).rows(0, 1),
+                randomTensor(3, size, GeneratorArchitecture.Condition.NOISE_FIELDS)
+                        .rows(0, 1),
+                (k, channel) -> true,
+                FloatTensor.generate(i -> 1, 1, code, 1, 1),
+                1);
+        NamedTensors inputs =
+                NamedTensors.concatRows(Collections.nCopies(size.batch(), architecture.inputs(condition)));
+        var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));
+        return trainOn(architecture.open(1), AdamSettings.GAN, inputs, gradient);
+    }
+
+    /** One-hot masks with stripes of 5 pixels. */
+    private static FloatTensor masks(Size size) {
+        LabelMap stripes = LabelMap.generate(size.side(), size.side(), CLASSES, p -> p % size.side() / 5 % CLASSES);
+        return FloatTensor.stack(Collections.nCopies(size.batch(), stripes.oneHot()));
+    }
+
+    private static Runnable resnet(Size size) {
+        GeneratorArchitecture architecture = GeneratorKind.TRANSPOSED.architecture(
+                size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
         FloatTensor masks = randomTensor(1, size, size.channels());
         FloatTensor noSiteCode = FloatTensor.zeros(1, 0, 1, 1);
         List<NamedTensors> rows = IntStream.range(0, size.batch())
@@ -85,9 +113,9 @@ public class EngineSteps {
         DiscriminatorArchitecture architecture =
                 kind.architecture(CLASSES, size.channels(), size.width(), size.depth());
         Network network = architecture.open(1);
-        DiscriminatorLoss loss = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {1, 1});
+        DiscriminatorLoss loss = architecture.loss(AdversarialLoss.CROSS_ENTROPY, new long[] {1, 1});
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor masks = randomTensor(3, size, CLASSES);
+        FloatTensor masks = masks(size);
         NamedTensors real = architecture.inputs().of(masks, randomTensor(1, size, size.channels()));
         NamedTensors synthetic = architecture.inputs().of(masks, randomTensor(2, size, size.channels()));
         return () -> {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.asyndgan.bench.Setting.Size;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Adam;
 import org.bytedeco.pytorch.AdamOptions;
@@ -36,7 +38,8 @@ public class LibtorchSteps {
         torch.manual_seed(1);
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
-            case GENERATOR -> generator(size);
+            case GENERATOR -> refiner(size);
+            case RESNET -> resnet(size);
             case DISCRIMINATOR -> discriminator(size, true);
             case PATCH_GAN -> discriminator(size, false);
             case UNET -> unet(size);
@@ -51,7 +54,34 @@ public class LibtorchSteps {
         }
     }
 
-    private static Runnable generator(Size size) {
+    private static Runnable refiner(Size size) {
+        Net net = new Net();
+        Tensor painting = randomTensor(size, size.channels());
+        Tensor maskAndNoise = randomTensor(size, CLASSES + GeneratorArchitecture.Condition.NOISE_FIELDS);
+        Tensor site = torch.ones(size.batch(), RunSettings.DEFAULT.generator().siteCode(), 1, 1);
+        return trainOn(
+                net, () -> refine(net, painting, maskAndNoise, site, size), randomTensor(size, size.channels()), 0.5);
+    }
+
+    private static Tensor refine(Net net, Tensor painting, Tensor maskAndNoise, Tensor site, Size size) {
+        int width = size.width();
+        Tensor full = torch.cat(new TensorVector(painting.add(painting), maskAndNoise), 1);
+        Tensor half = leaky(net.conv(full, width, 4, 2, 1).add_(net.conv(site, width, 1, 1, 0)));
+        Tensor x = leaky(net.conv(half, width, 3, 2, 1));
+        for (int block = 0; block < size.depth(); block++) {
+            x = leaky(net.conv(x, width, 3, 1, 1));
+        }
+        x = doubled(net.conv(doubled(x).add_(half), 8, 3, 1, 1).mul_(new Scalar(0.3)));
+        x = leaky(net.conv(torch.cat(new TensorVector(full, x), 1), 16, 1, 1, 0).add_(net.conv(site, 16, 1, 1, 0)));
+        return torch.hardtanh(
+                net.conv(reflected(x, 1), size.channels(), 3, 1, 0).add_(painting));
+    }
+
+    private static Tensor doubled(Tensor x) {
+        return torch.upsample_bilinear2d(x, new long[] {2 * x.size(2), 2 * x.size(3)}, false);
+    }
+
+    private static Runnable resnet(Size size) {
         Net net = new Net();
         Tensor masks = randomTensor(size, size.channels());
         Tensor gradient = randomTensor(size, size.channels());
@@ -110,12 +140,12 @@ public class LibtorchSteps {
         int channels = size.channels() + (isMultiScale ? 0 : CLASSES);
         Tensor synthetic = randomTensor(size, channels);
         Tensor both = torch.cat(new TensorVector(randomTensor(size, channels), synthetic), 0);
-        Tensor real = torch.ones(size.batch(), 1, 1, 1);
-        Tensor targets = torch.cat(new TensorVector(real, torch.zeros_like(real)), 0);
+        Tensor real = torch.ones(size.batch(), 1, 1, 1).neg();
+        Tensor targets = torch.cat(new TensorVector(real, real.neg()), 0);
         Tensor masks = torch.rand(2L * size.batch(), CLASSES, size.side(), size.side());
         BinaryOperator<Tensor> loss = (x, target) -> isMultiScale
                 ? multiScaleLoss(net, x, masks.narrow(0, 0, x.size(0)), target, size.width())
-                : discriminate(net, x, size).sub(target).square().mean();
+                : crossEntropy(discriminate(net, x, size), target).mean();
         Adam adam = net.adam(0.5, () -> loss.apply(both, targets));
         return () -> {
             adam.zero_grad();
@@ -128,7 +158,12 @@ public class LibtorchSteps {
         };
     }
 
-    /** Returns the least-squares loss of the default discriminator. */
+    /** The target is −1 for a real image and 1 for a synthetic one. */
+    private static Tensor crossEntropy(Tensor logits, Tensor targets) {
+        return torch.softplus(logits.mul(targets));
+    }
+
+    /** Returns the loss of the default discriminator. */
     private static Tensor multiScaleLoss(Net net, Tensor images, Tensor masks, Tensor targets, int width) {
         net.rewind();
         Tensor detail = images.sub(blur(blur(torch.replication_pad2d(images, 1, 1, 1, 1), 2), 3));
@@ -141,9 +176,7 @@ public class LibtorchSteps {
         Tensor loss = torch.zeros(1);
         for (Tensor features : List.of(half, quarter, eighth)) {
             weights = torch.avg_pool2d(weights, 2, 2);
-            loss = loss.add(net.conv(features, CLASSES, 1, 1, 0)
-                    .sub(targets)
-                    .square()
+            loss = loss.add(crossEntropy(net.conv(features, CLASSES, 1, 1, 0), targets)
                     .mul(weights)
                     .mean());
         }

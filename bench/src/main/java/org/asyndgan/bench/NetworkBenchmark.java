@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * One training step of each network, on AsynDGAN's engine and on libtorch with autograd.
  *
- * <p>{@link NetworkKind#GENERATOR}: forward with dropout 0.5, backward from a given image gradient, Adam. {@link
+ * <p>{@link NetworkKind#GENERATOR}: forward, backward from a given image gradient, Adam. {@link
  * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic samples, Adam, then forward and the image
  * gradient of the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given
  * logit gradient, Adam. All in float32.
@@ -28,19 +28,19 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class NetworkBenchmark {
 
-    @Param
+    @Param({"GENERATOR", "DISCRIMINATOR", "UNET"})
     public NetworkKind network;
 
-    @Param
+    @Param("DEFAULT")
     public Setting setting;
 
+    /** The default networks, with two mask classes, and then the paper's. */
     public enum NetworkKind {
         GENERATOR,
-        /** The default: {@code multi_scale} with two mask classes. */
         DISCRIMINATOR,
-        /** The paper's discriminator. */
-        PATCH_GAN,
-        UNET
+        UNET,
+        RESNET,
+        PATCH_GAN
     }
 
     @Benchmark

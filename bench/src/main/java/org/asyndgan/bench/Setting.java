@@ -1,6 +1,7 @@
 package org.asyndgan.bench;
 
 import org.asyndgan.bench.NetworkBenchmark.NetworkKind;
+import org.asyndgan.core.protocol.RunSettings;
 
 /** Sizes of the networks and their images. */
 public enum Setting {
@@ -13,7 +14,7 @@ public enum Setting {
     C(256, 3, 1, 64, 9, 4),
 
     /** The default sizes, for workers that share a machine and use one thread each. */
-    DEMO(64, 1, 1, 16, 4, 3);
+    DEFAULT(64, 1, 1, 16, 4, 3);
 
     private static final int LAYERS = 3;
 
@@ -45,14 +46,25 @@ public enum Setting {
     record Size(int side, int channels, int width, int depth, int batch) {}
 
     Size of(NetworkKind network) {
+        RunSettings run = RunSettings.DEFAULT;
         return switch (network) {
-            case GENERATOR -> new Size(side, channels, width, blocks, batch);
-            case DISCRIMINATOR, PATCH_GAN -> new Size(side, channels, this == DEMO ? 32 : width, LAYERS, batch);
-            case UNET -> new Size(side, channels, width, levels, this == DEMO ? 16 : batch);
+            case GENERATOR ->
+                new Size(
+                        side, channels, run.generator().width(), run.generator().blocks(), batch);
+            case RESNET -> new Size(side, channels, width, blocks, batch);
+            case DISCRIMINATOR, PATCH_GAN ->
+                new Size(side, channels, this == DEFAULT ? run.discriminator().width() : width, LAYERS, batch);
+            case UNET ->
+                new Size(
+                        side,
+                        channels,
+                        width,
+                        levels,
+                        this == DEFAULT ? run.segmentation().batchSize() : batch);
         };
     }
 
     int threads() {
-        return this == DEMO ? 1 : Runtime.getRuntime().availableProcessors();
+        return this == DEFAULT ? 1 : Runtime.getRuntime().availableProcessors();
     }
 }

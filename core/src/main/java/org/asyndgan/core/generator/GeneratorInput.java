@@ -33,6 +33,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
         return new GeneratorInput(
                 run.generatorNetwork(),
                 IntStream.range(0, masks.size())
+                        .parallel()
                         .mapToObj(row -> condition(run, masks.get(row), style, painter, seeds[row], 0))
                         .toList());
     }
