@@ -17,6 +17,8 @@ import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -131,8 +133,8 @@ final class JoinCommand implements Callable<Integer> {
         while (true) {
             workers.requireHealthy();
             for (RunEvent event : events.poll()) {
-                hasStarted |= event.type().equals("started") && !event.source().equals(ManagedWorkers.GENERATOR);
-                if (hasStarted && event.type().equals("stepped")) {
+                hasStarted |= event.data() instanceof SiteStatus status && status.answers() == 0;
+                if (hasStarted && event.data() instanceof Stepped) {
                     return Duration.ofNanos(System.nanoTime() - start).toSeconds();
                 }
             }

@@ -17,6 +17,8 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.run.LocalReplay;
 import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.generator.RunAudit;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Trained;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.JournalReader;
@@ -69,11 +71,10 @@ final class Trial {
         while (step < wanted && !workers.isDone()) {
             for (RunEvent event : events.poll()) {
                 lastEvent = System.nanoTime();
-                if (event.type().equals("stepped")) {
+                if (event.data() instanceof Stepped) {
                     step = Math.max(step, event.step());
-                } else if (event.type().equals("trained")) {
-                    step = run.settings().steps()
-                            + event.values().get("segmentationStep").longValue();
+                } else if (event.data() instanceof Trained trained) {
+                    step = run.settings().steps() + trained.step();
                 }
             }
             if (step > 0 && step < run.settings().steps()) {

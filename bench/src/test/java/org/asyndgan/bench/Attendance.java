@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.transport.link.RunTail;
 
@@ -54,7 +55,7 @@ final class Attendance implements AutoCloseable {
 
     /** Takes in the events that have come. */
     void look() {
-        events.poll().stream().filter(event -> event.type().equals("stepped")).forEach(event -> step = event.step());
+        events.poll().stream().filter(event -> event.data() instanceof Stepped).forEach(event -> step = event.step());
     }
 
     String log(String role) {

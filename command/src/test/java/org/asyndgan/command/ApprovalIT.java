@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -97,7 +98,7 @@ class ApprovalIT {
             runs(0, DECLINES, "pause");
             until(() -> read(topics.events()).toString().contains("ADG-438"));
             runs(0, DECLINES, "resume");
-            until(() -> read(topics.events()).toString().contains("type=unstalled"));
+            until(() -> read(topics.events()).toString().contains("text=unstalled"));
             runs(0, APPROVES, "resume");
             until(() -> centreKnows("mercy joined"));
             assertThat(read(topics.journal()))
@@ -144,13 +145,13 @@ class ApprovalIT {
     /** Whether the generator has published an event that matches "site state reason". */
     private boolean centreKnows(String pattern) {
         return read(link.topics(RUN).events()).stream()
-                .filter(event -> event.type().equals("participation"))
-                .map(event -> String.join(
-                        " ",
-                        event.texts().get("site"),
-                        event.texts().get("state"),
-                        event.texts().get("reason")))
-                .anyMatch(text -> text.matches(pattern + ".*"));
+                .anyMatch(event -> event.data() instanceof SiteChanged change
+                        && String.join(
+                                        " ",
+                                        change.site().slug(),
+                                        change.participation().state().label(),
+                                        change.participation().reason())
+                                .matches(pattern + ".*"));
     }
 
     private String runs(int exitCode, SiteId site, String... words) {

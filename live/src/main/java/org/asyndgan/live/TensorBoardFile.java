@@ -8,13 +8,14 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Set;
 import java.util.zip.CRC32C;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.live.view.Scalars;
 import org.asyndgan.worker.page.Drawing;
 
 /**
@@ -29,7 +30,6 @@ public final class TensorBoardFile implements AutoCloseable {
     static final String NAME = "events.out.tfevents.0000000000.asyndgan";
 
     private static final int MASK_DELTA = 0xa282ead8;
-    private static final Set<String> PLOTTED = Set.of("stepped", "trained", "validated", "scored");
 
     private final Path folder;
     private final OutputStream out;
@@ -48,17 +48,17 @@ public final class TensorBoardFile implements AutoCloseable {
 
     /** Writes the metrics of a step or an evaluation. Other events, and all site events, are ignored. */
     public void event(RunEvent event) {
-        if (!PLOTTED.contains(event.type()) || event.source().startsWith("site/")) {
+        Scalars scalars = Scalars.of(event);
+        if (scalars.values().isEmpty()) {
             return;
         }
-        boolean isOfGenerator = event.type().equals("stepped");
+        boolean isOfGenerator = event.data() instanceof Stepped;
         ProtoMessage summary = new ProtoMessage();
-        event.values().forEach((name, value) -> {
+        scalars.values().forEach((name, value) -> {
             String tag = (isOfGenerator ? "" : "segmentation/") + name.replaceFirst("\\.", "/");
             summary.message(1, new ProtoMessage().text(1, tag).number(2, value.floatValue()));
         });
-        double step = isOfGenerator ? (double) event.step() : event.values().getOrDefault("segmentationStep", 0.0);
-        write(event(event.at(), (long) step).message(5, summary));
+        write(event(event.at(), scalars.step()).message(5, summary));
     }
 
     public void preview(Preview preview, boolean isRgb, Instant at) {

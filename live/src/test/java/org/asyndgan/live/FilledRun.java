@@ -5,10 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Score;
+import org.asyndgan.core.protocol.EventData.Scored;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Trained;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -38,38 +48,31 @@ final class FilledRun {
     }
 
     void begin(long steps) {
-        event("generator", 0, "started", Map.of("steps", (double) steps, "batchSize", 4.0), Map.of("version", "0.1.0"));
-        sites.forEach(site -> view.event(
-                new RunEvent("site/" + site, start, "started", 0, Map.of(), Map.of("loss", "CROSS_ENTROPY"))));
+        event("generator", 0, "started, steps " + steps, new Started(1000, "nd4j", "17"));
+        sites.forEach(site -> event("site/" + site, 0, "started", new SiteStatus(0, "", false)));
         List<FoldRecord.MemberChange> joined = sites.stream()
                 .map(site -> new FoldRecord.MemberChange(
                         new SiteId(site), FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))
                 .toList();
         record(0, List.of(), joined, 0);
-        joined.forEach(change -> event(
-                "generator",
-                0,
-                "member",
-                Map.of("images", 40.0),
-                Map.of("site", change.site().slug(), "status", "joined")));
+        joined.forEach(change ->
+                event("generator", 0, "member, site " + change.site().slug() + ", status joined", EventData.NONE));
     }
 
     /** One step: every site but the silent one answers. */
     void step(long step, String silent) {
         List<FoldRecord.Fold> folds = new ArrayList<>();
-        Map<String, Double> values = new TreeMap<>();
-        values.put("stepsPerSecond", 10.0);
+        Map<SiteId, SiteStep> parts = new TreeMap<>();
         for (int i = 0; i < sites.size(); i++) {
             String site = sites.get(i);
             if (!site.equals(silent)) {
                 folds.add(new FoldRecord.Fold(
                         new BatchId(new SiteId(site), step - 1), step - 1, i % 3, 1.0 / sites.size(), step, 1));
                 double wave = Math.sin(step / 40.0 + i) / 4;
-                values.put("adversarialLoss." + site, 0.9 + wave + 0.2 * Math.sin(step * 7.7 + i));
-                values.put("gradientNorm." + site, 0.02 + 0.01 * i);
+                parts.put(new SiteId(site), part(0.9 + wave + 0.2 * Math.sin(step * 7.7 + i), 0.02 + 0.01 * i));
             }
         }
-        view.event(new RunEvent("generator", at(step), "stepped", step, values, Map.of()));
+        event("generator", step, "", new Stepped(10, 100, 1e-4, 0, parts));
         record(step, folds, List.of(), step);
     }
 
@@ -96,7 +99,7 @@ final class FilledRun {
                 List.of(new FoldRecord.MemberChange(
                         new SiteId(site), FoldRecord.Status.LEFT, 40, CopyCheckStatus.OFF, Optional.empty(), 40)),
                 step);
-        event("generator", step, "member", Map.of("images", 40.0), Map.of("site", site, "status", "left"));
+        event("generator", step, "member, site " + site + ", status left", EventData.NONE);
     }
 
     /** Probe images that become less noisy with the steps. */
@@ -141,31 +144,24 @@ final class FilledRun {
         return pixels;
     }
 
-    void event(String source, long step, String type, Map<String, Double> values, Map<String, String> texts) {
-        view.event(new RunEvent(source, at(step), type, step, values, texts));
+    static SiteStep part(double loss, double norm) {
+        return new SiteStep(1, 0, norm, loss, 0.5, OptionalDouble.empty(), OptionalDouble.empty());
+    }
+
+    void event(String source, long step, String text, EventData data) {
+        view.event(new RunEvent(source, at(step), step, text, data));
     }
 
     void scored() {
-        Map<String, Double> scores = new TreeMap<>();
-        for (String suffix : List.of("", "." + sites.get(0), "." + sites.get(1))) {
-            scores.put("images" + suffix, suffix.isEmpty() ? 32.0 : 16.0);
-            scores.put("dice" + suffix, 0.872);
-            scores.put("sensitivity" + suffix, 0.923);
-            scores.put("specificity" + suffix, 0.969);
-            scores.put("hd95" + suffix, 1.2);
-        }
-        event("segmenter", 0, "scored", scores, Map.of());
+        List<Score> scores = Stream.of("", sites.get(0), sites.get(1))
+                .map(subset -> new Score(subset, subset.isEmpty() ? 32 : 16, 0.872, 0.923, 0.969, 1.2))
+                .toList();
+        event("segmenter", 0, "scored", new Scored(scores));
     }
 
     void segmentation(long steps) {
         for (long step = 1; step <= steps; step++) {
-            view.event(new RunEvent(
-                    "segmenter",
-                    at(step),
-                    "trained",
-                    0,
-                    Map.of("segmentationStep", (double) step, "loss", 1.0 / step),
-                    Map.of()));
+            event("segmenter", step, "", new Trained(step, 1.0 / step, 10));
         }
     }
 }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Published;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.live.view.RunView;
@@ -56,14 +58,14 @@ class LivePageIT {
                 run.previews(step, 4, 1000);
             }
         }
-        run.event("generator", 400, "refused", Map.of(), Map.of("site", HOSTILE, "reason", HOSTILE));
+        run.event("generator", 400, "refused at step 400, reason " + HOSTILE + ", site " + HOSTILE, EventData.NONE);
         run.segmentation(300);
         run.scored();
         int port = server.getPort();
 
         Browser.Script script = Browser.script("page.mjs", "run", "http://127.0.0.1:" + port);
         script.await("ready for activity");
-        run.event("generator", 401, "published", Map.of("release", 1.0), Map.of());
+        run.event("generator", 401, "published at step 401", new Published(1, 1));
         script.say("done");
         script.await("ready to be cut off");
         close();
@@ -80,7 +82,7 @@ class LivePageIT {
                 second.previews(step, 4, 1000);
             }
         }
-        second.event("generator", 400, "refused", Map.of(), Map.of("site", HOSTILE, "reason", HOSTILE));
+        second.event("generator", 400, "refused at step 400, reason " + HOSTILE + ", site " + HOSTILE, EventData.NONE);
         second.left("st-mary", 450);
         second.segmentation(300);
         second.scored();

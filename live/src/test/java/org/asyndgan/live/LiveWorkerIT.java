@@ -20,6 +20,8 @@ import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -110,9 +112,9 @@ class LiveWorkerIT {
             generator.commit(
                     record(FIRST, List.of(new FoldRecord.Fold(new BatchId(MERCY, 0), 0, 0, 1, 0, 1)), List.of()),
                     List.of());
-            events.send(new RunEvent("generator", now, "started", 0, Map.of("steps", 10.0), Map.of()));
+            events.send(new RunEvent("generator", now, 0, "started", new Started(1000, "nd4j", "17")));
             events.send(new RunEvent(
-                    "generator", now, "stepped", 1, Map.of("adversarialLoss.mercy", 0.75, "steps", 10.0), Map.of()));
+                    "generator", now, 1, "", new Stepped(10, 100, 1e-4, 0, Map.of(MERCY, FilledRun.part(0.75, 1)))));
             previews.send(
                     new Preview(FIRST, 0, MERCY, LabelMap.of(16, 16, 2, new byte[256]), FloatTensor.zeros(1, 16, 16)));
         }

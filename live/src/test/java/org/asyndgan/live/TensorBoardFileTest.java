@@ -17,6 +17,9 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Validated;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
@@ -46,15 +49,14 @@ class TensorBoardFileTest {
         Instant at = Instant.parse("2026-11-01T10:00:00.500Z");
         byte[] pixels = {0, 127, (byte) 255, 64, 1, 2, 3, 4};
         try (TensorBoardFile file = new TensorBoardFile(folder)) {
-            file.event(new RunEvent("generator", at, "stepped", 12, Map.of("adversarialLoss.mercy", 0.75), Map.of()));
-            file.event(new RunEvent("generator", at, "member", 12, Map.of("images", 4.0), Map.of()));
             file.event(new RunEvent(
-                    "segmenter",
+                    "generator",
                     at,
-                    "validated",
-                    0,
-                    Map.of("segmentationStep", 300.0, "validationDice", 0.5),
-                    Map.of()));
+                    12,
+                    "",
+                    new Stepped(10, 100, 1e-4, 0, Map.of(new SiteId("mercy"), FilledRun.part(0.75, 1)))));
+            file.event(new RunEvent("generator", at, 12, "member", EventData.NONE));
+            file.event(new RunEvent("segmenter", at, 0, "", new Validated(300, 0.5)));
             file.preview(
                     new Preview(
                             new GeneratorVersion(1, 12),

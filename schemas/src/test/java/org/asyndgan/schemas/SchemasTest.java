@@ -28,8 +28,10 @@ class SchemasTest {
     private static final List<String> PARTS = List.of(
             "CopyCheckField",
             "LabelsField",
+            "ParticipationField",
             "PrivacyField",
             "RejectionField",
+            "ShareField",
             "TensorField",
             "VersionField",
             "WeightsOriginField");

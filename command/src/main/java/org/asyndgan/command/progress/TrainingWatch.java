@@ -9,60 +9,64 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Alerts;
+import org.asyndgan.core.protocol.EventData.Published;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.SiteId;
 
 /** Collects a run's events for display. Events may be lost, so no result depends on them. Not thread-safe. */
 public final class TrainingWatch {
 
-    private static final Pattern CURVE = Pattern.compile("(folds|adversarialLoss|discriminatorLoss)\\..+");
-
-    private final Map<String, NavigableMap<Long, Double>> curves = new HashMap<>();
-    private final Map<String, Double> values = new HashMap<>();
-    private final Map<String, String> texts = new HashMap<>();
+    private final Map<SiteId, NavigableMap<Long, SiteStep>> steps = new HashMap<>();
+    private final Map<SiteId, SiteStatus> statuses = new HashMap<>();
+    private final Map<Class<?>, EventData> latest = new HashMap<>();
     private final Set<String> maskWarnings = new LinkedHashSet<>();
     private long step;
 
     public void see(RunEvent event) {
-        event.values().forEach((name, value) -> values.put(event.source() + " " + name, value));
-        event.texts().forEach((name, text) -> texts.put(event.source() + " " + name, text));
-        if (!event.source().equals("generator")) {
+        EventData data = event.data();
+        if (data instanceof SiteStatus status) {
+            statuses.put(event.site().orElseThrow(), status);
             return;
         }
-        step = Math.max(step, event.step());
-        if (event.type().equals("masksDiffer")) {
-            maskWarnings.add(event.texts().getOrDefault("reason", ""));
+        latest.put(data.getClass(), data);
+        if (data instanceof Started || data instanceof Stepped || data instanceof Published) {
+            step = Math.max(step, event.step());
         }
-        if (event.type().equals("stepped")) {
+        if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.MASKS_DIFFER) {
+            maskWarnings.addAll(alerts.messages());
+        } else if (data instanceof Stepped stepped) {
             // A restarted generator repeats the steps since its checkpoint, so discard their old values.
-            curves.values().forEach(curve -> curve.tailMap(event.step()).clear());
-            event.values().forEach((name, value) -> {
-                if (CURVE.matcher(name).matches()) {
-                    curves.computeIfAbsent(name, first -> new TreeMap<>()).put(event.step(), value);
-                }
-            });
+            steps.values().forEach(ofSite -> ofSite.tailMap(event.step()).clear());
+            stepped.sites().forEach((site, part) -> steps.computeIfAbsent(site, first -> new TreeMap<>())
+                    .put(event.step(), part));
         }
     }
 
     /** Returns a message for events that need attention: a copy alarm, an absent or slow site, or a stalled run. */
     public static Optional<String> noteOf(RunEvent event) {
-        if (event.type().equals("copied")) {
+        if (event.data() instanceof SiteStatus status && status.isCopyAlarm()) {
             return Optional.of(
                     "The copy check of " + event.source() + " has raised an alarm: a synthetic image is very close to"
                             + " a real one. The data card will report it (" + ErrorCode.COPY_ALARM + ").");
         }
-        if (!event.source().equals("generator")) {
-            return Optional.empty();
+        if (event.data() instanceof SiteChanged change
+                && !change.participation().is(ParticipationState.JOINED)) {
+            return Optional.of("Site " + change.site() + ", " + change.participation());
         }
-        String state = event.texts().getOrDefault("state", "");
-        String reason = event.texts().getOrDefault("reason", "");
-        if (event.type().equals("participation") && !state.equals(ParticipationState.JOINED.label())) {
-            return Optional.of(
-                    "Site " + event.texts().get("site") + ", " + state + (reason.isEmpty() ? "" : ": " + reason));
+        if (event.data() instanceof Alerts alerts
+                && (alerts.kind() == Alerts.Kind.STALL || alerts.kind() == Alerts.Kind.BOTTLENECK_CHANGED)) {
+            return alerts.messages().stream().findFirst();
         }
-        return Set.of("stalled", "bottleneck").contains(event.type()) ? Optional.of(reason) : Optional.empty();
+        return Optional.empty();
     }
 
     /** The generator's warnings that new masks differ from the real ones. */
@@ -75,23 +79,22 @@ public final class TrainingWatch {
         return step;
     }
 
-    /** The latest numeric value that a source reported under this name. */
-    public Optional<Double> value(String source, String name) {
-        return Optional.ofNullable(values.get(source + " " + name));
+    /** The latest data of this type from the generator or the trainer. */
+    public <T extends EventData> Optional<T> latest(Class<T> type) {
+        return Optional.ofNullable(type.cast(latest.get(type)));
     }
 
-    /** The latest text value that a source reported under this name. */
-    public Optional<String> text(String source, String name) {
-        return Optional.ofNullable(texts.get(source + " " + name));
+    public Optional<SiteStatus> status(SiteId site) {
+        return Optional.ofNullable(statuses.get(site));
     }
 
-    /** A site's {@code adversarialLoss}, {@code discriminatorLoss} or {@code folds} by step; may be empty. */
-    public NavigableMap<Long, Double> curve(String name, String site) {
-        return Collections.unmodifiableNavigableMap(curves.getOrDefault(name + "." + site, new TreeMap<>()));
+    /** A site's part in each step that it contributed to. */
+    public NavigableMap<Long, SiteStep> steps(SiteId site) {
+        return Collections.unmodifiableNavigableMap(steps.getOrDefault(site, new TreeMap<>()));
     }
 
     /** The number of a site's gradients that were folded. */
-    public long folds(String site) {
-        return curve("folds", site).values().stream().mapToLong(Math::round).sum();
+    public long folds(SiteId site) {
+        return steps(site).values().stream().mapToLong(SiteStep::folds).sum();
     }
 }

@@ -32,9 +32,14 @@ final class ReportPage {
             page.add(Html.heading("Losses"));
             page.add(charts(gan));
             page.add(Html.heading("Shares of the sites"));
+            List<SiteTraffic> known = report.sites().stream()
+                    .filter(site -> site.share().isPresent())
+                    .toList();
             page.add(DataCard.shares(
-                            report.sites().stream().map(SiteTraffic::name).toList(),
-                            report.sites().stream().map(SiteTraffic::share).toList())
+                            known.stream().map(SiteTraffic::name).toList(),
+                            known.stream()
+                                    .map(site -> site.share().orElseThrow())
+                                    .toList())
                     .html());
             page.add(Html.note(DataCard.SHARES));
             page.add(Html.heading("Kafka traffic"));

@@ -109,6 +109,7 @@ public record RunReport(
      * @param batches number of batches that the site answered
      * @param gradients number of gradients that were folded
      * @param privacy a description of its differential privacy guarantee; empty if there is none
+     * @param share empty if the generator has not reported it
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record SiteTraffic(
@@ -119,12 +120,12 @@ public record RunReport(
             long bytesIn,
             long bytesOut,
             String privacy,
-            SiteShare share) {}
+            Optional<SiteShare> share) {}
 
     /**
      * A summary of the GAN's training.
      *
-     * @param generator the generator's {@code parameters} and {@code stepsPerSecond}
+     * @param generator the generator's {@code parameters} and {@code stepsPerSecond}, if it has reported them
      * @param copyCheck a description of the sites' copy check results
      * @param warnings the generator's warnings about the new masks
      * @param adversarialLoss the adversarial loss by site and step

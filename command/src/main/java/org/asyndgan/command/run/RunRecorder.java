@@ -1,16 +1,15 @@
 package org.asyndgan.command.run;
 
-import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.Screen;
@@ -20,11 +19,17 @@ import org.asyndgan.command.report.RunReport;
 import org.asyndgan.command.report.RunReport.GanSummary;
 import org.asyndgan.command.report.RunReport.SiteTraffic;
 import org.asyndgan.command.report.VolumeComparison;
+import org.asyndgan.core.protocol.EventData.Published;
+import org.asyndgan.core.protocol.EventData.Shares;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Trained;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.evaluation.Html;
@@ -76,24 +81,27 @@ final class RunRecorder {
         return watch.step();
     }
 
+    /** The step of the U-Net, which is 0 until it trains. */
     long segmentationStep() {
-        return count(ManagedWorkers.SEGMENTER, "segmentationStep");
+        return watch.latest(Trained.class).map(Trained::step).orElse(0L);
     }
 
     /** Returns a status line with each site's latest adversarial loss. */
     String status() {
         StringBuilder line = new StringBuilder();
-        for (String site : data.siteNames()) {
-            Optional.ofNullable(watch.curve("adversarialLoss", site).lastEntry())
-                    .ifPresent(loss -> line.append(String.format(Locale.ROOT, "%s %.2f ", site, loss.getValue())));
+        for (SiteId site : data.siteIds()) {
+            Map.Entry<Long, SiteStep> last = watch.steps(site).lastEntry();
+            if (last != null) {
+                line.append(String.format(
+                        Locale.ROOT, "%s %.2f ", site, last.getValue().adversarialLoss()));
+            }
         }
         return line.toString().strip();
     }
 
     /** Shows how many samples the generator has published, once it has started. */
     void showPublishing(Screen screen) {
-        watch.value(GENERATOR, "count")
-                .ifPresent(total -> screen.progress("images", count(GENERATOR, "samples"), total.longValue(), ""));
+        watch.latest(Published.class).ifPresent(now -> screen.progress("images", now.samples(), now.count(), ""));
     }
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {
@@ -102,14 +110,16 @@ final class RunRecorder {
                 .toList();
         RealReferences real = RealReferences.of(sites, run);
         List<TrainingSample> synthetic = samples.samples();
-        double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
+        Map<String, Number> generator = new TreeMap<>();
+        watch.latest(Started.class).ifPresent(started -> generator.put("parameters", started.parameters()));
+        watch.latest(Stepped.class).ifPresent(last -> generator.put("stepsPerSecond", last.stepsPerSecond()));
         GanSummary gan = new GanSummary(
                 run.steps(),
-                Map.of("parameters", count(GENERATOR, "parameters"), "stepsPerSecond", stepsPerSecond),
+                generator,
                 samples.first().origin().copyCheck(),
                 watch.maskWarnings(),
-                curves("adversarialLoss"),
-                curves("discriminatorLoss"));
+                curves(part -> OptionalDouble.of(part.adversarialLoss())),
+                curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(
                         run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
@@ -136,33 +146,33 @@ final class RunRecorder {
         return comparison.html();
     }
 
-    private Map<String, Map<Long, Double>> curves(String name) {
+    private Map<String, Map<Long, Double>> curves(Function<SiteStep, OptionalDouble> loss) {
         Map<String, Map<Long, Double>> bySite = new TreeMap<>();
-        data.siteNames().forEach(site -> bySite.put(site, watch.curve(name, site)));
+        for (SiteId site : data.siteIds()) {
+            Map<Long, Double> curve = new TreeMap<>();
+            watch.steps(site).forEach((step, part) -> loss.apply(part).ifPresent(value -> curve.put(step, value)));
+            bySite.put(site.slug(), curve);
+        }
         return bySite;
     }
 
     private SiteTraffic traffic(SiteFolder site, LocalBroker broker) {
         SiteId id = new SiteId(site.name());
         Topics topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
-        long gradients = watch.folds(site.name());
+        long gradients = watch.folds(id);
         return new SiteTraffic(
                 site.name(),
                 data.summary().sites().stream()
                         .filter(one -> one.name().equals(site.name()))
                         .mapToInt(DatasetSummary.Site::trainImages)
                         .sum(),
-                Math.max(count(RunEvent.sourceOf(id), "answers"), gradients),
+                Math.max(watch.status(id).map(SiteStatus::answers).orElse(gradients), gradients),
                 gradients,
                 broker.bytesOf(topics.synthetic(id).name()),
                 broker.bytesOf(topics.gradients(id).name())
                         + broker.bytesOf(topics.masks(id).name()),
-                watch.text(RunEvent.sourceOf(id), "privacy").orElse(""),
-                new SiteShare(share("planned", id), share("actual", id), share("clipped", id), share("dataset", id)));
-    }
-
-    private double share(String kind, SiteId site) {
-        return watch.value(GENERATOR, kind + "." + site).orElse(0.0);
+                watch.status(id).map(SiteStatus::privacy).orElse(""),
+                watch.latest(Shares.class).map(shares -> shares.sites().get(id)));
     }
 
     private String previewPictures() {
@@ -176,9 +186,5 @@ final class RunRecorder {
             rows.putIfAbsent(first.site().slug(), row);
         });
         return Html.heading("Previews of fixed masks during training") + Html.pictures(rows);
-    }
-
-    private long count(String source, String name) {
-        return Math.round(watch.value(source, name).orElse(0.0));
     }
 }

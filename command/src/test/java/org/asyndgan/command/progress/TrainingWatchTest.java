@@ -4,48 +4,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.OptionalDouble;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Alerts;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.SiteId;
 import org.junit.jupiter.api.Test;
 
 class TrainingWatchTest {
+
+    private static final SiteId MERCY = new SiteId("mercy");
 
     private final TrainingWatch watch = new TrainingWatch();
 
     @Test
     void countsTheFoldsOfEachStepOnceThoughANewEpochMakesItAgain() {
-        stepped(1, 1, 0.9);
-        stepped(2, 1, 0.8);
-        stepped(3, 2, 0.7);
+        stepped(MERCY, 1, 1, 0.9);
+        stepped(MERCY, 2, 1, 0.8);
+        stepped(MERCY, 3, 2, 0.7);
 
         // Back at the snapshot of step 1.
-        stepped(2, 1, 0.6);
-        stepped(3, 1, 0.5);
+        stepped(MERCY, 2, 1, 0.6);
+        stepped(MERCY, 3, 1, 0.5);
 
-        assertThat(watch.folds("mercy")).isEqualTo(3);
-        assertThat(watch.curve("adversarialLoss", "mercy").keySet()).containsExactly(1L, 2L, 3L);
-        assertThat(watch.curve("adversarialLoss", "mercy").values()).containsExactly(0.9, 0.6, 0.5);
-        assertThat(watch.curve("discriminatorLoss", "mercy")).hasSize(3);
+        assertThat(watch.folds(MERCY)).isEqualTo(3);
+        assertThat(watch.steps(MERCY).keySet()).containsExactly(1L, 2L, 3L);
+        assertThat(watch.steps(MERCY).values())
+                .extracting(SiteStep::adversarialLoss)
+                .containsExactly(0.9, 0.6, 0.5);
+        assertThat(watch.steps(MERCY).values())
+                .allMatch(part -> part.discriminatorLoss().isPresent());
     }
 
     @Test
     void hasNoLossOfASiteWhoseOnlyStepWasLost() {
-        stepped(1, 1, 0.9);
-        watch.see(event(1, Map.of("folds.st-mary", 1.0, "adversarialLoss.st-mary", 0.4)));
+        stepped(MERCY, 1, 1, 0.9);
+        stepped(new SiteId("st-mary"), 1, 1, 0.4);
 
-        assertThat(watch.curve("adversarialLoss", "mercy")).isEmpty();
-        assertThat(watch.folds("mercy")).isZero();
+        assertThat(watch.steps(MERCY)).isEmpty();
+        assertThat(watch.folds(MERCY)).isZero();
     }
 
     @Test
     void notesASiteThatDoesNotTakePart() {
-        assertThat(TrainingWatch.noteOf(participation("budget spent", "ADG-425")))
+        assertThat(TrainingWatch.noteOf(event(new SiteChanged(MERCY, Participation.BUDGET_SPENT))))
                 .hasValueSatisfying(note -> assertThat(note).contains("mercy", "budget spent", "ADG-425"));
-        assertThat(TrainingWatch.noteOf(participation("joined", ""))).isEmpty();
+        assertThat(TrainingWatch.noteOf(event(new SiteChanged(MERCY, Participation.JOINED))))
+                .isEmpty();
     }
 
     @Test
     void notesAnAlarmOfTheCopyCheck() {
-        var alarm = new RunEvent("site-mercy", Instant.EPOCH, "copied", 0, Map.of(), Map.of("code", "ADG-450"));
+        var alarm = new RunEvent("site/mercy", Instant.EPOCH, 0, "copied", new SiteStatus(1, "", true));
 
         assertThat(TrainingWatch.noteOf(alarm))
                 .hasValueSatisfying(note -> assertThat(note).contains("mercy", "ADG-450"));
@@ -53,18 +68,16 @@ class TrainingWatchTest {
 
     @Test
     void notesAChangeOfTheLimitingSiteButNotEachMeasurement() {
-        Map<String, String> texts = Map.of("reason", "mercy");
-
-        assertThat(TrainingWatch.noteOf(new RunEvent("generator", Instant.EPOCH, "bottleneck", 9, Map.of(), texts)))
+        assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.BOTTLENECK_CHANGED, "mercy"))))
                 .contains("mercy");
-        assertThat(TrainingWatch.noteOf(new RunEvent("generator", Instant.EPOCH, "paced", 9, Map.of(), texts)))
+        assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.PACE, "mercy"))))
                 .isEmpty();
     }
 
     @Test
     void keepsAMaskWarningOnceWhenARestartRepeatsIt() {
         TrainingWatch restarted = new TrainingWatch();
-        var event = new RunEvent("generator", Instant.EPOCH, "masksDiffer", 0, Map.of(), Map.of("reason", "lost"));
+        var event = event(Alerts.of(Alerts.Kind.MASKS_DIFFER, "lost"));
 
         restarted.see(event);
         restarted.see(event);
@@ -72,23 +85,13 @@ class TrainingWatchTest {
         assertThat(restarted.maskWarnings()).containsExactly("lost");
     }
 
-    private static RunEvent participation(String state, String reason) {
-        return new RunEvent(
-                "generator",
-                Instant.EPOCH,
-                "participation",
-                0,
-                Map.of(),
-                Map.of("site", "mercy", "state", state, "reason", reason));
+    private void stepped(SiteId site, long step, int folds, double loss) {
+        var part = new SiteStep(folds, 0, 1, loss, 0.5, OptionalDouble.of(0.1), OptionalDouble.empty());
+        watch.see(
+                new RunEvent("generator", Instant.EPOCH, step, "", new Stepped(10, 100, 1e-4, 0, Map.of(site, part))));
     }
 
-    private void stepped(long step, int folds, double loss) {
-        watch.see(event(
-                step,
-                Map.of("folds.mercy", (double) folds, "adversarialLoss.mercy", loss, "discriminatorLoss.mercy", 0.1)));
-    }
-
-    private static RunEvent event(long step, Map<String, Double> values) {
-        return new RunEvent("generator", Instant.EPOCH, "stepped", step, values, Map.of());
+    private static RunEvent event(EventData data) {
+        return new RunEvent("generator", Instant.EPOCH, 0, "", data);
     }
 }

@@ -1,29 +1,39 @@
 package org.asyndgan.core.protocol;
 
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import org.asyndgan.imaging.dataset.SiteName;
 
 /**
  * A monitoring event for dashboards. It does not affect training.
  *
  * @param source {@code generator}, {@code segmenter} or {@code site/NAME}
  * @param at wall-clock time at the source
- * @param type the event type, such as {@code stepped}; the telemetry class of each worker lists its types
  * @param step the generator step that the event belongs to
- * @param values numbers by name, such as {@code adversarialLoss.mercy}
+ * @param text a line for people, which no program parses; empty for frequent events
+ * @param data what programs read
  */
-public record RunEvent(
-        String source, Instant at, String type, long step, Map<String, Double> values, Map<String, String> texts) {
+public record RunEvent(String source, Instant at, long step, String text, EventData data) {
+
+    private static final String SITE = "site/";
 
     public RunEvent {
-        values = Collections.unmodifiableMap(new TreeMap<>(values));
-        texts = Collections.unmodifiableMap(new TreeMap<>(texts));
+        if (source.startsWith(SITE) != (data instanceof EventData.SiteStatus)) {
+            throw new IllegalArgumentException(
+                    source + " may not send " + data.getClass().getSimpleName());
+        }
+        if (source.startsWith(SITE) && !SiteName.isAllowed(source.substring(SITE.length()))) {
+            throw new IllegalArgumentException(source + " is not a valid source");
+        }
     }
 
     /** The {@code source} of a site's events. */
     public static String sourceOf(SiteId site) {
-        return "site/" + site;
+        return SITE + site;
+    }
+
+    /** The site that sent this event; present exactly if the data is a {@link EventData.SiteStatus}. */
+    public Optional<SiteId> site() {
+        return source.startsWith(SITE) ? Optional.of(new SiteId(source.substring(SITE.length()))) : Optional.empty();
     }
 }

@@ -36,6 +36,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.schemas.SiteStatusField;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.page.Drawing;
@@ -328,6 +329,10 @@ final class DryRun {
     }
 
     private static String describe(Schema schema, String indent) {
+        Schema status = SiteStatusField.getClassSchema();
+        if (schema.isUnion() && schema.getIndexNamed(status.getFullName()) != null) {
+            return describe(status, indent); // Only the centre sends the other kinds of event data.
+        }
         return switch (schema.getType()) {
             case RECORD ->
                 schema.getFields().stream()

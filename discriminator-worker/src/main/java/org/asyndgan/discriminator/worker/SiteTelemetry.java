@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -22,8 +23,8 @@ import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Telemetry;
 
 /**
- * Reports a site's activity. The log and the page are local and show everything. Events and metrics may leave the site,
- * so they include values computed from real images only with {@code send-real-scores}.
+ * Reports a site's activity. The log and the page are local and show everything. Events leave the site and have no
+ * scores. Metrics may leave it, so they include values computed from real images only with {@code send-real-scores}.
  */
 final class SiteTelemetry implements SiteObserver {
 
@@ -32,7 +33,7 @@ final class SiteTelemetry implements SiteObserver {
     private static final EventType STARTED =
             withBudget(EventType.info("started").published().health("joined at position {position}", BATCHES));
     private static final EventType ANSWERED = withBudget(EventType.info("answered")
-            .published()
+            .publishedWithoutText()
             .every(100)
             .health("answered batch {batch} of step {step}", BATCHES)
             .counter("asyndgan.site.answers", "site")
@@ -228,7 +229,10 @@ final class SiteTelemetry implements SiteObserver {
     private Telemetry.Event event(EventType type) {
         Telemetry.Event event =
                 telemetry.event(type).local("site", properties.name()).with("answers", answers);
-        privacy.get().ifPresent(statement -> {
+        Optional<PrivacyStatement> stated = privacy.get();
+        event.data(new SiteStatus(
+                answers, stated.map(PrivacyStatement::description).orElse(""), type == COPY_ALARM));
+        stated.ifPresent(statement -> {
             view.stated(statement);
             event.with("privacy", statement.description())
                     .with("epsilonSpent", statement.spent())

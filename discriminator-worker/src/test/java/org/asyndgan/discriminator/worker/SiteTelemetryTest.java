@@ -11,6 +11,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunEvent;
@@ -50,8 +51,8 @@ class SiteTelemetryTest {
                 .hasSize(sends ? 1 : 0);
         assertThat(meters.find("asyndgan.site.discriminator.loss").meters()).hasSize(sends ? 1 : 0);
         assertThat(meters.find("asyndgan.site.compute").meters()).hasSize(sends ? 1 : 0);
-        assertThat(List.of("realScore", "discriminatorLoss", "computeMillis"))
-                .allMatch(name -> events.get(0).values().containsKey(name) == sends);
+        assertThat(events.get(0).text()).isEmpty();
+        assertThat(events.get(0).data()).isEqualTo(new SiteStatus(1, "", false));
     }
 
     @Test

@@ -30,6 +30,7 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.EventData.Started;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
@@ -629,7 +630,7 @@ class SiteWorkerIT {
 
     private List<String> retirements(RunSettings run) {
         return read(link.topics(run).events(MERCY)).stream()
-                .map(event -> event.texts().getOrDefault("code", ""))
+                .map(event -> event.text().replaceFirst(".*, code ", ""))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
@@ -21,6 +22,13 @@ import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.EventData.Alerts;
+import org.asyndgan.core.protocol.EventData.Published;
+import org.asyndgan.core.protocol.EventData.Shares;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -35,8 +43,6 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.transport.link.LossyOutbox;
-import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Pace;
 import org.asyndgan.worker.telemetry.Telemetry;
@@ -51,7 +57,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .gauge("asyndgan.generator.epoch", "epoch")
             .health("step {step} of {steps}", "sites");
     private static final EventType STEPPED = info("stepped")
-            .published()
+            .publishedWithoutText()
             .logEvery(100)
             .counter("asyndgan.generator.steps")
             .gauge("asyndgan.generator.step", "step")
@@ -88,14 +94,13 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .problem("sites", "");
     private static final EventType SLOWDOWN =
             debug("slowdown").gauge("asyndgan.generator.site.slowdown", "slowdown", "site");
-    private static final EventType PACED = debug("paced").published().problem("pace of the run", "{reason}");
+    private static final EventType PACED = debug("paced").publishedWithoutText().problem("pace of the run", "{reason}");
     private static final EventType BOTTLENECK = info("bottleneck").published();
     private static final EventType REFUSED = warn("refused")
             .published()
             .counter("asyndgan.generator.refused", "site")
             .problem("{site}", "a record from site {site} {reason}");
     private static final EventType SNAPSHOTTED = info("snapshotted")
-            .published()
             .gauge("asyndgan.generator.snapshot.step", "step")
             .age("asyndgan.generator.snapshot.age")
             .problem("snapshots", "");
@@ -108,18 +113,20 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
     private static final EventType HANDOVER = info("handover").published();
     private static final EventType SHARE = info("share").published();
-    private static final EventType PUBLISHING =
-            debug("publishing").published().health("published {samples} of {count} samples", "publishing to end");
+    private static final EventType SHARES = debug("shares").publishedWithoutText();
+    private static final EventType PUBLISHING = debug("publishing")
+            .publishedWithoutText()
+            .health("published {samples} of {count} samples", "publishing to end");
     private static final EventType PUBLISHED = info("published").published();
     private static final EventType MASKS_DIFFER = warn("masksDiffer").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
 
-    private final RunContext context;
     private final RunSettings run;
     private final Telemetry telemetry;
-    private final LossyOutbox<Preview> previews;
+    private final Consumer<Preview> previews;
+    private final Runnable checkStop;
     private final Pace pace = new Pace();
     private final Map<BatchId, Long> generatedAtNanos = new HashMap<>();
     private final Map<SiteId, Participation> participations = new HashMap<>();
@@ -129,17 +136,17 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private long pollStartNanos;
     private long pollEndNanos;
 
-    GeneratorTelemetry(RunContext context) {
-        this.context = context;
-        this.run = context.run();
-        this.telemetry = context.telemetry();
-        this.previews = context.own(LossyOutbox.previews(context.link(), run));
+    GeneratorTelemetry(RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop) {
+        this.run = run;
+        this.telemetry = telemetry;
+        this.previews = previews;
+        this.checkStop = checkStop;
     }
 
     @Override
     public void replayed(FoldRecord record) {
         telemetry.event(REPLAYED).step(record.made().step()).emit();
-        context.checkStop();
+        checkStop.run();
     }
 
     @Override
@@ -155,6 +162,10 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("batchSize", run.batchSize())
                 .with(TrainingIdentity.ENGINE, Engine.fingerprint())
                 .with("java", Runtime.version())
+                .data(new Started(
+                        generator.parameterCount(),
+                        Engine.fingerprint(),
+                        Runtime.version().toString()))
                 .emit();
         reportSites(generator);
     }
@@ -170,7 +181,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         reportStall(stallOf(loop, missing));
         awaited = loop.awaited();
         Set<SiteId> named = missing.isEmpty() ? awaited : missing;
-        context.health().waitFor(named.isEmpty() ? "a participating site" : "sites " + names(named));
+        telemetry.health().waitFor(named.isEmpty() ? "a participating site" : "sites " + names(named));
     }
 
     /** Accounts for the time since the previous poll. A poll that did work may first have blocked for its record. */
@@ -187,6 +198,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 : "";
         telemetry
                 .event(PARTICIPATION)
+                .data(new SiteChanged(site, participation))
                 .with("site", site)
                 .with("state", participation.state().label())
                 .with("reason", participation.reason())
@@ -225,16 +237,25 @@ final class GeneratorTelemetry implements GeneratorObserver {
         }
         stall = reason;
         if (reason.isEmpty()) {
-            telemetry.event(UNSTALLED).with("stalled", 0).emit();
+            telemetry
+                    .event(UNSTALLED)
+                    .data(Alerts.of(Alerts.Kind.STALL))
+                    .with("stalled", 0)
+                    .emit();
         } else {
-            telemetry.event(STALLED).with("stalled", 1).with("reason", reason).emit();
+            telemetry
+                    .event(STALLED)
+                    .data(Alerts.of(Alerts.Kind.STALL, reason))
+                    .with("stalled", 1)
+                    .with("reason", reason)
+                    .emit();
         }
     }
 
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
         if (!record.folds().isEmpty()) {
-            stepped(record, reports, generator);
+            stepped(record, reports);
             reportPace(record, generator);
         }
         record.members().forEach(this::changed);
@@ -244,30 +265,41 @@ final class GeneratorTelemetry implements GeneratorObserver {
         reportSites(generator);
     }
 
-    private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
+    private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports) {
         pace.tick();
+        Map<SiteId, SiteStep> sites = new TreeMap<>();
+        record.folds().stream()
+                .collect(Collectors.groupingBy(fold -> fold.batch().site()))
+                .forEach((site, folds) -> sites.put(site, siteStep(folds, reports.get(site))));
+        long step = record.made().step();
+        double rate = run.rate().at(step, run.steps());
+        var data = new Stepped(
+                pace.perSecond(),
+                millisSince(pollStartNanos),
+                rate,
+                record.drops().size(),
+                sites);
         Telemetry.Event event = telemetry
                 .event(STEPPED)
-                .step(record.made().step())
+                .step(step)
+                .data(data)
                 .with("steps", run.steps())
-                .with("stepsPerSecond", pace.perSecond())
-                .with("millis", millisSince(pollStartNanos))
-                .with("learningRate", run.rate().at(record.made().step(), run.steps()))
-                .with("drops", record.drops().size());
-        Map<String, Double> foldValues = new TreeMap<>();
-        for (FoldRecord.Fold fold : record.folds()) {
-            SiteId site = fold.batch().site();
-            foldValues.merge("folds." + site, 1.0, Double::sum);
-            foldValues.merge("staleness." + site, (double) fold.staleness(), Math::max);
-            foldValues.put("gradientNorm." + site, fold.norm());
-        }
-        foldValues.forEach(event::with);
-        reports.forEach((site, report) -> event.with("adversarialLoss." + site, report.adversarialLoss())
-                .with("discriminatorLoss." + site, report.discriminatorLoss())
-                .with("realScore." + site, report.realScore())
-                .with("fakeScore." + site, report.fakeScore())
-                .with("pending." + site, generator.openOf(site).size()));
+                .with("stepsPerSecond", data.stepsPerSecond())
+                .with("millis", data.millis())
+                .with("learningRate", rate);
+        sites.forEach((site, part) -> event.local("adversarialLoss." + site, part.adversarialLoss()));
         event.emit();
+    }
+
+    private static SiteStep siteStep(List<FoldRecord.Fold> folds, SiteReport report) {
+        return new SiteStep(
+                folds.size(),
+                folds.stream().mapToLong(FoldRecord.Fold::staleness).max().orElseThrow(),
+                folds.get(folds.size() - 1).norm(),
+                report.adversarialLoss(),
+                report.fakeScore(),
+                report.discriminatorLoss(),
+                report.realScore());
     }
 
     /** Reports the current figures after each window, but logs only when the limiting site changes. */
@@ -285,10 +317,18 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("slowdown", slowdowns.getOrDefault(site, 1.0))
                 .emit());
         Optional<String> advice = bottleneck.limiting().map(site -> adviceOn(site, slowdowns.get(site)));
-        telemetry.event(PACED).with("reason", advice.orElse("")).emit();
+        telemetry
+                .event(PACED)
+                .data(new Alerts(Alerts.Kind.PACE, advice.stream().toList()))
+                .with("reason", advice.orElse(""))
+                .emit();
         if (!bottleneck.limiting().equals(before)) {
             String reason = advice.orElse("No single site limits the run any longer.");
-            telemetry.event(BOTTLENECK).with("reason", reason).emit();
+            telemetry
+                    .event(BOTTLENECK)
+                    .data(Alerts.of(Alerts.Kind.BOTTLENECK_CHANGED, reason))
+                    .with("reason", reason)
+                    .emit();
         }
     }
 
@@ -331,9 +371,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
         generatedAtNanos.remove(drop.batch());
         telemetry
                 .event(DROPPED)
-                .with(drop.why().kind().label() + "." + drop.batch().site(), 1)
-                .local("site", drop.batch().site())
-                .local("reason", drop.why().kind().label())
+                .with("site", drop.batch().site())
+                .with("reason", drop.why().kind().label())
                 .local("because", drop.why().reason())
                 .emit();
     }
@@ -350,25 +389,30 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     void reportShares(Map<SiteId, SiteShare> shares) {
+        telemetry.event(SHARES).data(new Shares(Map.copyOf(shares))).emit();
         shares.forEach((site, share) -> telemetry
                 .event(SHARE)
-                .with("planned." + site, share.planned())
-                .with("actual." + site, share.actual())
-                .with("clipped." + site, share.clipped())
-                .with("dataset." + site, share.dataset())
+                .with("site", site)
+                .with("planned", share.planned())
+                .with("actual", share.actual())
+                .with("clipped", share.clipped())
+                .with("dataset", share.dataset())
                 .emit());
     }
 
     @Override
     public void sitesCompared(List<Warning> warnings) {
-        telemetry.event(COMPARED).with("warnings", warnings.size()).emit();
+        var alerts = new Alerts(
+                Alerts.Kind.SITES_DIFFER,
+                warnings.stream().map(Warning::toString).toList());
+        telemetry.event(COMPARED).data(alerts).with("warnings", warnings.size()).emit();
         warnings.forEach(
                 warning -> telemetry.event(SITES_DIFFER).with("reason", warning).emit());
     }
 
     @Override
     public void previewed(List<Preview> generated) {
-        generated.forEach(previews::send);
+        generated.forEach(previews);
     }
 
     @Override
@@ -425,22 +469,27 @@ final class GeneratorTelemetry implements GeneratorObserver {
         boolean isComplete = samples == latest.count();
         telemetry
                 .event(isComplete ? PUBLISHED : PUBLISHING)
+                .data(new Published(samples, latest.count()))
                 .with("samples", samples)
                 .with("count", latest.count())
                 .emit();
         if (!isComplete) {
-            context.checkStop();
+            checkStop.run();
         }
     }
 
     @Override
     public void buildingMasks() {
-        context.checkStop();
+        checkStop.run();
     }
 
     @Override
     public void masksDiffer(String warning) {
-        telemetry.event(MASKS_DIFFER).with("reason", warning).emit();
+        telemetry
+                .event(MASKS_DIFFER)
+                .data(Alerts.of(Alerts.Kind.MASKS_DIFFER, warning))
+                .with("reason", warning)
+                .emit();
     }
 
     void finished() {

@@ -16,6 +16,7 @@ import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
@@ -24,6 +25,7 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.JournalReader;
+import org.asyndgan.transport.link.LossyOutbox;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
@@ -111,7 +113,9 @@ public final class GeneratorWorker implements WorkerRole {
     @Override
     public RunTask open(RunContext context) {
         RunSettings run = context.run();
-        GeneratorTelemetry telemetry = new GeneratorTelemetry(context);
+        LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(context.link(), context.run()));
+        GeneratorTelemetry telemetry =
+                new GeneratorTelemetry(context.run(), context.telemetry(), previews::send, context::checkStop);
         if (isFinished) {
             return new FinishedRun(telemetry);
         }

@@ -6,17 +6,27 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Alerts;
+import org.asyndgan.core.protocol.EventData.Published;
+import org.asyndgan.core.protocol.EventData.Scored;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Trained;
+import org.asyndgan.core.protocol.EventData.Validated;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.worker.page.Series;
 
 /** The state of a run shown on the live page. A single thread adds each record once; any thread may read. */
@@ -31,7 +41,6 @@ public final class RunView {
     private static final int MAX_DIFFERENCES = 10;
     private static final int MAX_SCORES = 16;
     private static final long MAX_PREVIEW_BYTES = 96L << 20;
-    private static final String SITE = "site/";
 
     private final RunSettings run;
     private final Series series = new Series(POINTS, MAX_SERIES);
@@ -40,12 +49,11 @@ public final class RunView {
     private final WorkerMessages messages = new WorkerMessages();
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
-    private final List<String> differences = new ArrayList<>();
+    private final Map<Alerts.Kind, List<String>> warnings = new EnumMap<>(Alerts.Kind.class);
+    private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isPublished;
-    private Optional<String> stall = Optional.empty();
-    private String bottleneck = "";
-    private Optional<Double> stepsPerSecond = Optional.empty();
+    private double stepsPerSecond = Double.NaN;
     private Optional<Instant> lastStep = Optional.empty();
     private Optional<Instant> lastRecord = Optional.empty();
 
@@ -53,6 +61,7 @@ public final class RunView {
     public RunView(RunSettings run, Collection<SiteId> sites) {
         this.run = run;
         sites.forEach(this::site);
+        run.values().forEach((name, value) -> provenance.put("run " + name, value.toString()));
     }
 
     /** Whether the previews' channels are red, green and blue. */
@@ -62,62 +71,52 @@ public final class RunView {
 
     /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
     public synchronized void event(RunEvent event) {
-        boolean isFromSite = event.source().startsWith(SITE);
-        messages.add(event, isFromSite);
-        if (!isFromSite) {
+        messages.add(event);
+        if (event.data() instanceof SiteStatus status) {
+            if (!status.privacy().isEmpty()) {
+                site(event.site().orElseThrow()).reportedPrivacy(status.privacy());
+            }
+        } else {
             centralEvent(event);
-        } else if (event.texts().containsKey("privacy")) {
-            site(new SiteId(event.source().substring(SITE.length())))
-                    .reportedPrivacy(event.texts().get("privacy"));
         }
     }
 
     private void centralEvent(RunEvent event) {
         seen(event.at());
-        switch (event.type()) {
-            case "stepped" -> {
-                plot(series, event.step(), event);
-                stepsPerSecond = Optional.ofNullable(event.values().get("stepsPerSecond"))
-                        .filter(Double::isFinite);
-            }
-            case "trained", "validated" ->
-                plot(
-                        segmentation,
-                        event.values().getOrDefault("segmentationStep", 0.0).longValue(),
-                        event);
-            case "scored" -> scored(new TreeMap<>(event.values()));
-            case "participation" ->
-                Optional.ofNullable(event.texts().get("site"))
-                        .filter(SiteName::isAllowed)
-                        .ifPresent(name -> site(new SiteId(name))
-                                .participates(
-                                        event.texts().getOrDefault("state", ""),
-                                        event.texts().getOrDefault("reason", "")));
-            case "stalled" -> stall = Optional.ofNullable(event.texts().get("reason"));
-            case "unstalled", "started" -> stall = Optional.empty();
-            case "paced" -> bottleneck = event.texts().getOrDefault("reason", "");
-            case "compared" -> differences.clear();
-            case "sitesDiffer" -> {
-                if (differences.size() < MAX_DIFFERENCES) {
-                    differences.add(event.texts().getOrDefault("reason", ""));
-                }
-            }
-            case "published" -> isPublished = true;
-            default -> {}
+        EventData data = event.data();
+        if (data instanceof Started started) {
+            warnings.remove(Alerts.Kind.STALL);
+            provenance.put("generator parameters", Long.toString(started.parameters()));
+            provenance.put("generator engine", started.engine());
+            provenance.put("generator java", started.javaVersion());
+        } else if (data instanceof Stepped stepped) {
+            plot(series, event);
+            stepsPerSecond = stepped.stepsPerSecond();
+        } else if (data instanceof Trained || data instanceof Validated) {
+            plot(segmentation, event);
+        } else if (data instanceof Scored) {
+            scored(Scalars.of(event).values());
+        } else if (data instanceof SiteChanged change) {
+            site(change.site()).participates(change.participation());
+        } else if (data instanceof Alerts alerts) {
+            warnings.put(alerts.kind(), alerts.messages());
+        } else if (data instanceof Published published) {
+            isPublished |= published.isComplete();
         }
     }
 
-    private static void plot(Series target, long step, RunEvent event) {
-        event.values().forEach((name, value) -> {
-            if (!name.equals("steps") && !name.startsWith("folds.") && !name.startsWith("pending.")) {
-                target.put(name, Math.max(0, step), event.at().toEpochMilli(), value);
-            }
-        });
+    private static void plot(Series target, RunEvent event) {
+        Scalars scalars = Scalars.of(event);
+        long at = event.at().toEpochMilli();
+        scalars.values().forEach((name, value) -> target.put(name, scalars.step(), at, value));
+    }
+
+    private List<String> warnings(Alerts.Kind kind) {
+        return warnings.getOrDefault(kind, List.of());
     }
 
     /** Records a score. A run may have several trainers, and a restarted trainer sends its score again. */
     private void scored(Map<String, Double> score) {
-        score.values().removeIf(value -> !Double.isFinite(value));
         scores.remove(score);
         scores.addLast(score);
         if (scores.size() > MAX_SCORES) {
@@ -155,15 +154,13 @@ public final class RunView {
         List<RunSummary.SiteRow> rows = new ArrayList<>();
         sites.forEach((name, site) -> rows.add(site.row(name, now, isFinished() ? lastStep : Optional.empty())));
 
-        Map<String, String> provenance = messages.provenance();
-        run.values().forEach((name, value) -> provenance.put("run " + name, value.toString()));
         return new RunSummary(
                 run.name(),
                 state(now),
                 version.step(),
                 run.steps(),
                 version.epoch(),
-                stepsPerSecond.orElse(null),
+                Double.isFinite(stepsPerSecond) ? stepsPerSecond : null,
                 lastRecord
                         .map(at -> Math.max(0, Duration.between(at, now).toMillis()))
                         .orElse(null),
@@ -173,7 +170,7 @@ public final class RunView {
                 previews.probes(isRgb()),
                 alerts(now, rows),
                 messages.latest(),
-                provenance,
+                new TreeMap<>(provenance),
                 series.names(),
                 segmentation.names());
     }
@@ -194,7 +191,7 @@ public final class RunView {
         if (isFinished()) {
             return isPublished ? "published" : "finished";
         }
-        if (lastStep.isEmpty() || stall.isPresent()) {
+        if (lastStep.isEmpty() || !warnings(Alerts.Kind.STALL).isEmpty()) {
             return "waiting for sites";
         }
         return isStalled(now) ? "no step" : "training";
@@ -203,7 +200,10 @@ public final class RunView {
     private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows) {
         List<String> alerts = new ArrayList<>();
         String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
-        stall.filter(reason -> !isPublished).ifPresent(alerts::add);
+        List<String> stall = warnings(Alerts.Kind.STALL);
+        if (!isPublished) {
+            alerts.addAll(stall);
+        }
         if (isStalled(now)) {
             alerts.add("No step" + overdue + " The generator's /health shows what it is waiting for.");
         }
@@ -213,7 +213,7 @@ public final class RunView {
                         + " was suspended for invalid records. Run \"asyndgan dead-letters\" to list them.");
             } else if (row.state().equals("absent") && !isFinished()) {
                 alerts.add("Site " + row.site() + " has stopped answering."
-                        + (stall.isPresent() ? "" : " The run continues without it until its next answer.")
+                        + (stall.isEmpty() ? " The run continues without it until its next answer." : "")
                         + " Check its /health and its log.");
             } else if (row.state().equals("withdrawn")) {
                 alerts.add("Site " + row.site() + " has withdrawn. Its masks and style are left out of the data set.");
@@ -229,10 +229,10 @@ public final class RunView {
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
         }
-        if (!bottleneck.isEmpty() && state(now).equals("training")) {
-            alerts.add(bottleneck);
+        if (state(now).equals("training")) {
+            alerts.addAll(warnings(Alerts.Kind.PACE));
         }
-        alerts.addAll(differences);
+        warnings(Alerts.Kind.SITES_DIFFER).stream().limit(MAX_DIFFERENCES).forEach(alerts::add);
         return alerts;
     }
 

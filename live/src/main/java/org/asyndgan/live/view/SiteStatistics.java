@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 
@@ -40,9 +41,11 @@ final class SiteStatistics {
     }
 
     /** Records the state that the site reported to the generator. The journal only records whether it has joined. */
-    void participates(String state, String why) {
-        absence = Optional.of(state).filter(label -> !label.equals(ParticipationState.JOINED.label()));
-        reason = why;
+    void participates(Participation now) {
+        absence = now.is(ParticipationState.JOINED)
+                ? Optional.empty()
+                : Optional.of(now.state().label());
+        reason = now.reason();
     }
 
     void generated(BatchId batch, Instant at) {

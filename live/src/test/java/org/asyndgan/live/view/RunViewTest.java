@@ -1,18 +1,32 @@
 package org.asyndgan.live.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Alerts;
+import org.asyndgan.core.protocol.EventData.Score;
+import org.asyndgan.core.protocol.EventData.Scored;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Validated;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunEvent;
@@ -64,25 +78,22 @@ class RunViewTest {
 
     @Test
     void keepsTheScoresOfTwoTrainersApart() {
-        Map<String, Double> first = Map.of("dice", 0.775, "images", 5.0);
-        Map<String, Double> second = Map.of("dice", 0.612, "images", 33.0);
+        var first = new Scored(List.of(new Score("", 5, 0.775, 1, 1, 2)));
+        var second = new Scored(List.of(new Score("", 33, 0.612, 1, 1, Double.NaN)));
 
-        List.of(first, second, second).forEach(score -> view.event(event("scored", score)));
+        List.of(first, second, second).forEach(this::ofCentre);
 
-        assertThat(view.summary(START).scores()).containsExactly(first, second);
+        assertThat(view.summary(START).scores())
+                .containsExactly(
+                        Map.of("images", 5.0, "dice", 0.775, "sensitivity", 1.0, "specificity", 1.0, "hd95", 2.0),
+                        Map.of("images", 33.0, "dice", 0.612, "sensitivity", 1.0, "specificity", 1.0));
     }
 
     @Test
     void believesNoSiteWhatGeneratorAndTrainerTell() {
-        for (String type : List.of("stepped", "published", "scored", "trained", "configured")) {
-            view.event(new RunEvent(
-                    "site/mercy",
-                    START,
-                    type,
-                    1L << 60,
-                    Map.of("steps", 7.0, "release", 3.0, "dice", 0.99, "adversarialLoss.st-mary", 9.0),
-                    Map.of("asyndgan.generator.seed", "7")));
-        }
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new RunEvent("site/mercy", START, 1, "", new Validated(1, 0.99)));
+        view.event(new RunEvent("site/mercy", START, 1L << 60, "scored, dice 0.99", new SiteStatus(7, "7", false)));
 
         var summary = view.summary(START);
         assertThat(summary.steps()).isEqualTo(100);
@@ -94,7 +105,7 @@ class RunViewTest {
 
     @Test
     void takesANumberThatIsTooLargeToBeDrawnForOneThatIsNotFinite() {
-        view.event(event("stepped", Map.of("gradientNorm.mercy", 1e300)));
+        view.event(stepped(1, Map.of("mercy", 1e300)));
 
         var column = view.series(List.of("gradientNorm.mercy")).series().get("gradientNorm.mercy");
         assertThat(column.notFinite()).containsExactly(1L);
@@ -134,7 +145,7 @@ class RunViewTest {
         void byTheJournalEvenIfItsOwnEventsStillCome() {
             tell(0, FoldRecord.Status.JOINED, START);
             tell(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
-            view.event(new RunEvent("site/mercy", START.plusSeconds(61), "started", 0, Map.of(), Map.of()));
+            view.event(new RunEvent("site/mercy", START.plusSeconds(61), 0, "started", new SiteStatus(0, "", false)));
 
             assertThat(state(START.plusSeconds(61))).isEqualTo("left");
 
@@ -162,7 +173,7 @@ class RunViewTest {
         void thatTheRunWaitsFor() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
             tell(1, FoldRecord.Status.ABSENT, START);
-            ofGenerator("stalled", Map.of("reason", "ADG-309"));
+            ofCentre(Alerts.of(Alerts.Kind.STALL, "ADG-309"));
 
             assertThat(view.summary(START).state()).isEqualTo("waiting for sites");
             assertThat(view.summary(START).alerts())
@@ -172,18 +183,18 @@ class RunViewTest {
 
         @Test
         void beforeTheFirstStepByWhatItHasToldTheGenerator() {
-            ofGenerator("participation", Map.of("site", "mercy", "state", "awaiting approval", "reason", ""));
+            ofCentre(new SiteChanged(MERCY, new Participation(ParticipationState.AWAITING_APPROVAL, "")));
             assertThat(state(START)).isEqualTo("awaiting approval");
             assertThat(view.summary(START).alerts()).singleElement().asString().contains("--without mercy");
 
-            ofGenerator("participation", Map.of("site", "mercy", "state", "declined", "reason", "ADG-430"));
-            ofGenerator("stalled", Map.of("reason", "ADG-438"));
+            ofCentre(new SiteChanged(MERCY, new Participation(ParticipationState.DECLINED, "ADG-430")));
+            ofCentre(Alerts.of(Alerts.Kind.STALL, "ADG-438"));
             assertThat(state(START)).isEqualTo("declined");
             assertThat(view.summary(START).sites().get(0).reason()).isEqualTo("ADG-430");
             assertThat(view.summary(START).alerts()).containsExactly("ADG-438");
 
-            ofGenerator("participation", Map.of("site", "mercy", "state", "joined", "reason", ""));
-            ofGenerator("unstalled", Map.of());
+            ofCentre(new SiteChanged(MERCY, new Participation(ParticipationState.JOINED, "")));
+            ofCentre(Alerts.of(Alerts.Kind.STALL));
             tell(0, FoldRecord.Status.JOINED, START);
             assertThat(state(START)).isEqualTo("active");
             assertThat(view.summary(START).alerts()).isEmpty();
@@ -191,25 +202,25 @@ class RunViewTest {
 
         @Test
         void asDifferentUntilTheGeneratorComparesTheSitesAgain() {
-            ofGenerator("sitesDiffer", Map.of("reason", "mercy is flipped"));
+            ofCentre(Alerts.of(Alerts.Kind.SITES_DIFFER, "mercy is flipped"));
             assertThat(view.summary(START).alerts()).containsExactly("mercy is flipped");
 
-            ofGenerator("compared", Map.of());
+            ofCentre(Alerts.of(Alerts.Kind.SITES_DIFFER));
             assertThat(view.summary(START).alerts()).isEmpty();
         }
 
         @Test
         void asLimitingWhileTheGeneratorSaysSoAndTheRunTrains() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
-            ofGenerator("paced", Map.of("reason", "mercy 3.0"));
-            ofGenerator("paced", Map.of("reason", "mercy 2.0"));
+            ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 3.0"));
+            ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 2.0"));
             assertThat(view.summary(START).alerts()).containsExactly("mercy 2.0");
             assertThat(view.summary(START).activities()).isEmpty();
 
-            ofGenerator("paced", Map.of("reason", ""));
+            ofCentre(Alerts.of(Alerts.Kind.PACE));
             assertThat(view.summary(START).alerts()).isEmpty();
 
-            ofGenerator("paced", Map.of("reason", "mercy 2.0"));
+            ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 2.0"));
             view.record(finished(MERCY), START);
             assertThat(view.summary(START).alerts()).doesNotContain("mercy 2.0");
         }
@@ -223,10 +234,6 @@ class RunViewTest {
                 tell(2, FoldRecord.Status.JOINED, START);
                 assertThat(view.summary(START).alerts()).isEmpty();
             }
-        }
-
-        private void ofGenerator(String type, Map<String, String> texts) {
-            view.event(new RunEvent("generator", START, type, 0, Map.of(), texts));
         }
 
         @Test
@@ -292,7 +299,7 @@ class RunViewTest {
 
     @Test
     void marksALossThatIsNotFinite() {
-        view.event(stepped(7, Map.of("adversarialLoss.mercy", Double.NaN)));
+        view.event(stepped(7, Map.of("mercy", Double.NaN)));
 
         var table = view.series(List.of("adversarialLoss.mercy"));
         assertThat(table.series().get("adversarialLoss.mercy").notFinite()).containsExactly(7L);
@@ -301,7 +308,7 @@ class RunViewTest {
 
     @Test
     void makesOneLineOfManySites() {
-        view.event(stepped(3, Map.of("adversarialLoss.a", 1.0, "adversarialLoss.b", 4.0, "adversarialLossy.c", 100.0)));
+        view.event(stepped(3, Map.of("a", 1.0, "b", 4.0)));
 
         var all = view.across("adversarialLoss").series().get("adversarialLoss of all sites");
         assertThat(all.min()).containsExactly(null, null, null, 1f);
@@ -315,7 +322,7 @@ class RunViewTest {
         @Test
         void theSeriesOfALongRunWithoutHidingAnOutlier() {
             for (int step = 1; step <= 20_000; step++) {
-                view.event(stepped(step, Map.of("adversarialLoss.mercy", step == 12_345 ? 99.0 : 1.0)));
+                view.event(stepped(step, Map.of("mercy", step == 12_345 ? 99.0 : 1.0)));
             }
 
             var table = view.series(List.of());
@@ -338,14 +345,11 @@ class RunViewTest {
 
         @Test
         void whatAHostileSiteSendsWithoutDisplacingOthers() {
-            Map<String, String> texts = new TreeMap<>();
-            for (int i = 0; i < 10_000; i++) {
-                texts.put("name" + i, "x".repeat(1000));
-            }
-            RunEvent flood = new RunEvent("site/mercy", START.plusSeconds(9999), "started", 0, Map.of(), texts);
+            String text = "x".repeat(100_000);
+            var flood = new RunEvent("site/mercy", START.plusSeconds(9999), 0, text, new SiteStatus(0, text, false));
 
             view.event(flood);
-            view.event(event("started", Map.of("parameters", 7.0)));
+            view.event(new RunEvent("generator", START, 0, "started", new Started(7, "nd4j", "17")));
             for (int i = 0; i < 3000; i++) {
                 view.event(flood);
             }
@@ -425,11 +429,16 @@ class RunViewTest {
         return record(100, List.of(new FoldRecord.Fold(new BatchId(last, 0), 99, 0, 1, 0, 1)), List.of());
     }
 
-    private static RunEvent stepped(long step, Map<String, Double> values) {
-        return new RunEvent("generator", START, "stepped", step, values, Map.of());
+    /** A step with these losses by site, and gradient norms that are 100 times as large. */
+    private static RunEvent stepped(long step, Map<String, Double> losses) {
+        Map<SiteId, SiteStep> sites = new TreeMap<>();
+        losses.forEach((site, loss) -> sites.put(
+                new SiteId(site),
+                new SiteStep(1, 0, 100 * loss, loss, 0.5, OptionalDouble.empty(), OptionalDouble.empty())));
+        return new RunEvent("generator", START, step, "", new Stepped(10, 100, 1e-4, 0, sites));
     }
 
-    private static RunEvent event(String type, Map<String, Double> values) {
-        return new RunEvent("generator", START, type, 1, values, Map.of());
+    private void ofCentre(EventData data) {
+        view.event(new RunEvent("generator", START, 0, "", data));
     }
 }

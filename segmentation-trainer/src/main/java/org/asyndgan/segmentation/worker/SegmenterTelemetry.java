@@ -1,9 +1,15 @@
 package org.asyndgan.segmentation.worker;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
+import org.asyndgan.core.protocol.EventData.Score;
+import org.asyndgan.core.protocol.EventData.Scored;
+import org.asyndgan.core.protocol.EventData.Trained;
+import org.asyndgan.core.protocol.EventData.Validated;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -26,7 +32,7 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             .health("received {samples} of {expected} samples", "the remaining samples");
     private static final EventType TRAINING = EventType.info("training").published();
     private static final EventType TRAINED = EventType.info("trained")
-            .published()
+            .publishedWithoutText()
             .every(10)
             .logEvery(100)
             .counter("asyndgan.segmenter.steps")
@@ -36,8 +42,9 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     private static final EventType TRAINED_ON_REAL = EventType.info("trained")
             .every(100)
             .health("step {segmentationStep} of {steps} of {network}", "training to finish");
-    private static final EventType VALIDATED =
-            EventType.info("validated").published().gauge("asyndgan.segmenter.validation.dice", "validationDice");
+    private static final EventType VALIDATED = EventType.info("validated")
+            .publishedWithoutText()
+            .gauge("asyndgan.segmenter.validation.dice", "validationDice");
     private static final EventType SCORED = EventType.debug("scored").published();
     private static final EventType SCORE_LINE = EventType.info("scored");
     private static final EventType MEASURED =
@@ -89,11 +96,14 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         }
         pace.tick();
         at(TRAINED, step)
+                .data(new Trained(step, loss, pace.perSecond()))
                 .with("loss", loss)
                 .with("stepsPerSecond", pace.perSecond())
                 .emit();
-        validationDice.ifPresent(
-                dice -> at(VALIDATED, step).with("validationDice", dice).emit());
+        validationDice.ifPresent(dice -> at(VALIDATED, step)
+                .data(new Validated(step, dice))
+                .with("validationDice", dice)
+                .emit());
     }
 
     void scored(UNetScore scored) {
@@ -102,14 +112,13 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         log(scored.name(), ALL, all);
         classes.forEach((name, score) -> log(scored.name(), name, score));
         if (scored.name().equals(UNetScore.ASYNDGAN)) {
-            Telemetry.Event event = telemetry.event(SCORED);
             measure(ALL, ALL, all);
             scored.sites().forEach((site, score) -> measure(site, ALL, score));
             classes.forEach((name, score) -> measure(ALL, name, score));
-            publish(event, "", Map.of("", all));
-            publish(event, ".", scored.sites());
-            publish(event, ".class ", classes);
-            event.emit();
+            List<Score> scores = new ArrayList<>(publishable("", Map.of("", all)));
+            scores.addAll(publishable("", scored.sites()));
+            scores.addAll(publishable("class ", classes));
+            telemetry.event(SCORED).data(new Scored(scores)).emit();
         }
     }
 
@@ -120,13 +129,13 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         line.emit();
     }
 
-    private static void publish(Telemetry.Event event, String separator, Map<String, SegmentationScore> scores) {
+    private static List<Score> publishable(String prefix, Map<String, SegmentationScore> scores) {
+        List<Score> rows = new ArrayList<>();
         if (UNetScore.arePublishable(scores.values())) {
-            scores.forEach((name, score) -> {
-                event.with("images" + separator + name, score.patients());
-                measures(score).forEach((measure, value) -> event.with(measure + separator + name, value));
-            });
+            scores.forEach((name, of) -> rows.add(
+                    new Score(prefix + name, of.patients(), of.dice(), of.sensitivity(), of.specificity(), of.hd95())));
         }
+        return rows;
     }
 
     private void measure(String site, String className, SegmentationScore score) {

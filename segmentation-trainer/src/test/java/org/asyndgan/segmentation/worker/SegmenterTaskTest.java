@@ -2,6 +2,7 @@ package org.asyndgan.segmentation.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.awt.image.BufferedImage;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.NetworkFile;
+import org.asyndgan.core.protocol.EventData.Score;
+import org.asyndgan.core.protocol.EventData.Scored;
+import org.asyndgan.core.protocol.EventData.Trained;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -85,10 +89,9 @@ class SegmenterTaskTest implements SampleInbox {
         assertThat(result.scores()).containsExactly(score);
         assertThat(score.samples()).isEqualTo(SAMPLES);
         assertThat(score.score().patients()).isEqualTo(5);
-        assertThat(events.get(events.size() - 1).values())
-                .containsEntry("dice.mercy", score.dice())
-                .containsEntry("images", 5.0)
-                .hasSize(2 * 5);
+        assertThat(((Scored) events.get(events.size() - 1).data()).scores())
+                .extracting(Score::subset, Score::patients, Score::dice)
+                .containsExactly(tuple("", 5, score.dice()), tuple("mercy", 5, score.dice()));
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
         assertThat(meters.get("asyndgan.segmenter.score")
                         .tags("measure", "dice", "site", "mercy")
@@ -130,8 +133,8 @@ class SegmenterTaskTest implements SampleInbox {
         assertThat(result.scores())
                 .extracting(score -> score.name() + " " + score.samples())
                 .containsExactly("asyndgan 3", "real-mercy 4", "asyndgan+real-mercy 7");
-        assertThat(events).extracting(RunEvent::type).containsExactly("started", "training", "trained", "scored");
-        assertThat(events.get(3).values())
+        assertThat(eventNames()).containsExactly("started", "training", "trained", "scored");
+        assertThat(((Scored) events.get(3).data()).scores())
                 .as("the scores of the only test patient")
                 .isEmpty();
     }
@@ -188,7 +191,7 @@ class SegmenterTaskTest implements SampleInbox {
 
         runToEnd("state", false);
 
-        assertThat(events).extracting(RunEvent::type).containsSubsequence("snapshotFailed", "scored");
+        assertThat(eventNames()).containsSubsequence("snapshotFailed", "scored");
     }
 
     @Test
@@ -208,7 +211,7 @@ class SegmenterTaskTest implements SampleInbox {
         runToEnd("leaked", false);
 
         assertThat(healthReport()).contains("1 synthetic samples have the mask of a test case");
-        assertThat(events).extracting(RunEvent::type).doesNotContain("testMasksInSyntheticData");
+        assertThat(eventNames()).doesNotContain("testMasksInSyntheticData");
     }
 
     @Test
@@ -338,5 +341,13 @@ class SegmenterTaskTest implements SampleInbox {
             }
         }
         return site;
+    }
+
+    private List<String> eventNames() {
+        return events.stream()
+                .map(event -> event.data() instanceof Trained
+                        ? "trained"
+                        : event.text().split("[ ,]", 2)[0])
+                .toList();
     }
 }

@@ -7,10 +7,12 @@ import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.schemas.ClassStatisticsField;
 import org.asyndgan.schemas.PrivacyField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
+import org.asyndgan.schemas.ShareField;
 import org.asyndgan.schemas.VersionField;
 
 /** Field checks and conversions shared by several messages. Checks throw {@link IllegalArgumentException}. */
@@ -76,6 +78,14 @@ final class Fields {
                         stated.rate(),
                         stated.spent()))
                 .orElse(null);
+    }
+
+    static ShareField encode(SiteShare share) {
+        return new ShareField(share.planned(), share.actual(), share.clipped(), share.dataset());
+    }
+
+    static SiteShare decode(ShareField share) {
+        return new SiteShare(share.getPlanned(), share.getActual(), share.getClipped(), share.getDataset());
     }
 
     static GeneratorVersion decode(VersionField version) {

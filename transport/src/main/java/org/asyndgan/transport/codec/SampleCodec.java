@@ -2,7 +2,6 @@ package org.asyndgan.transport.codec;
 
 import java.util.Optional;
 import org.asyndgan.core.protocol.SampleOrigin;
-import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
@@ -10,7 +9,6 @@ import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.schemas.MaskComparisonField;
 import org.asyndgan.schemas.SampleMessage;
 import org.asyndgan.schemas.ShapeField;
-import org.asyndgan.schemas.ShareField;
 import org.asyndgan.schemas.WeightsOriginField;
 import org.asyndgan.schemas.WithdrawalField;
 
@@ -31,9 +29,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 PixelCodec.encode(sample.labels()),
                 PixelCodec.encode(sample.image()),
                 origin.seed(),
-                origin.shares().stream()
-                        .map(share -> new ShareField(share.planned(), share.actual(), share.clipped(), share.dataset()))
-                        .toList(),
+                origin.shares().stream().map(Fields::encode).toList(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
                 Fields.encode(origin.privacy()),
@@ -87,10 +83,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
     public SyntheticSample decode(SampleMessage message) {
         SampleOrigin origin = new SampleOrigin(
                 message.getSeed(),
-                message.getShares().stream()
-                        .map(share -> new SiteShare(
-                                share.getPlanned(), share.getActual(), share.getClipped(), share.getDataset()))
-                        .toList(),
+                message.getShares().stream().map(Fields::decode).toList(),
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),
                 Fields.decode(message.getPrivacy()),

@@ -6,9 +6,6 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.avro.specific.SpecificRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -24,11 +21,13 @@ import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.MaskUseField;
 import org.asyndgan.schemas.ParticipationField;
+import org.asyndgan.schemas.PublishedField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
 import org.asyndgan.schemas.ShareField;
+import org.asyndgan.schemas.SiteStatusField;
 import org.asyndgan.schemas.SliceField;
 import org.asyndgan.schemas.TensorField;
 import org.asyndgan.schemas.VersionField;
@@ -154,16 +153,16 @@ class InvalidMessagesTest {
     @Test
     void eventsOfASite() {
         var event = new Sample(
-                TOPICS.events(MERCY), new EventMessage("site/mercy", Instant.EPOCH, "started", 0L, Map.of(), Map.of()));
+                TOPICS.events(MERCY),
+                new EventMessage("site/mercy", Instant.EPOCH, 0L, "started", new SiteStatusField(0L, "", false)));
 
         for (String source : List.of("generator", "site/st-mary", "site/mercy2")) {
             event.refuses("source", source, "site mercy writes as " + source);
         }
-        event.refuses(
-                "texts",
-                IntStream.range(0, 201).boxed().collect(Collectors.toMap(i -> "t" + i, i -> "")),
-                "there are 201 entries, more than 200");
-        event.refuses("values", Map.of("v".repeat(201), 1.0), "longer than 200 characters");
+        event.refuses("data", new PublishedField(1, 1), "site/mercy may not send Published");
+        event.refuses("data", null, "site/mercy may not send None");
+        event.refuses("data.answers", -1L, "answers is -1");
+        event.refuses("step", -1L, "step is -1");
         assertThat(TOPICS.events(MERCY).maxBytes()).isEqualTo(16 << 10);
     }
 

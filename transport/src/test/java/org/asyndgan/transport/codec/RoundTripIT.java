@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -22,6 +23,19 @@ import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.EightBitGradient;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Alerts;
+import org.asyndgan.core.protocol.EventData.Published;
+import org.asyndgan.core.protocol.EventData.Score;
+import org.asyndgan.core.protocol.EventData.Scored;
+import org.asyndgan.core.protocol.EventData.Shares;
+import org.asyndgan.core.protocol.EventData.SiteChanged;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
+import org.asyndgan.core.protocol.EventData.SiteStep;
+import org.asyndgan.core.protocol.EventData.Started;
+import org.asyndgan.core.protocol.EventData.Stepped;
+import org.asyndgan.core.protocol.EventData.Trained;
+import org.asyndgan.core.protocol.EventData.Validated;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
@@ -149,16 +163,29 @@ class RoundTripIT {
 
     @Property(tries = 100)
     void events(@ForAll("ids") String word, @ForAll("counts") long number, @ForAll("losses") double value) {
-        RunEvent event = new RunEvent(
-                "site/mercy",
-                Instant.ofEpochMilli(number),
-                word,
-                number,
-                Map.of(word, value, "images", 3.0),
-                Map.of("reason", word));
+        Instant at = Instant.ofEpochMilli(number);
+        var part = new SiteStep(2, number, value, 0.1, 0.2, OptionalDouble.of(0.3), OptionalDouble.empty());
+        List<EventData> all = List.of(
+                EventData.NONE,
+                new SiteStatus(number, word, number % 2 == 0),
+                new Started(number, word, "17"),
+                new Stepped(value, 0.1, 0.2, 3, Map.of(MERCY, part)),
+                new SiteChanged(MERCY, Participation.COPY_ALARM),
+                Alerts.of(List.of(Alerts.Kind.values()).get(Math.floorMod(number, Alerts.Kind.values().length)), word),
+                new Shares(Map.of(MERCY, new SiteShare(0.1, 0.2, 0.3, 0.4))),
+                new Published(1, 2),
+                new Trained(number, value, 0.1),
+                new Validated(number, value),
+                new Scored(List.of(new Score(word, 3, 0.1, 0.2, 0.3, value))));
 
-        assertSound(topics.events(), event);
-        assertSound(topics.events(MERCY), event);
+        assertThat(all).hasSameSizeAs(EventData.class.getPermittedSubclasses());
+        for (EventData data : all) {
+            if (data instanceof SiteStatus) {
+                assertSound(topics.events(MERCY), new RunEvent("site/mercy", at, number, word, data));
+            } else {
+                assertSound(topics.events(), new RunEvent("generator", at, number, word, data));
+            }
+        }
     }
 
     @Property(tries = 100)

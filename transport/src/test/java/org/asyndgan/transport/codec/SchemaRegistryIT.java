@@ -26,6 +26,7 @@ import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.io.EncoderFactory;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -156,7 +157,12 @@ class SchemaRegistryIT {
         changeEachByte(TOPICS.gradients(MERCY), new PositionedAnswer(gradient, 2));
         changeEachByte(
                 TOPICS.events(MERCY),
-                new RunEvent("site/mercy", Instant.EPOCH, "a", 1, Map.of("v", 1.0), Map.of("t", "x")));
+                new RunEvent(
+                        "site/mercy",
+                        Instant.EPOCH,
+                        1,
+                        "a",
+                        new SiteStatus(1, "epsilon 8 at delta 1.0E-5 by patient", false)));
     }
 
     private <T> void changeEachByte(Topic<T> topic, T value) {

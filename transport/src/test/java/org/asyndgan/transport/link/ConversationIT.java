@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.SiteStatus;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
@@ -223,6 +225,10 @@ class ConversationIT {
 
     private static RunEvent event(String source, long step) {
         return new RunEvent(
-                source, Instant.ofEpochMilli(1234), "answered", step, Map.of("loss", 2.5), Map.of("a", "b"));
+                source,
+                Instant.ofEpochMilli(1234),
+                step,
+                "started",
+                source.equals("generator") ? EventData.NONE : new SiteStatus(1, "", false));
     }
 }

@@ -18,6 +18,7 @@ public final class EventType {
     final Level level;
     final List<Effect> effects = new ArrayList<>();
     boolean isPublished;
+    boolean hasText;
     int logEvery = 1;
     int publishEvery = 1;
 
@@ -38,8 +39,14 @@ public final class EventType {
         return new EventType(name, Level.WARN);
     }
 
-    /** Writes the events to Kafka, where other parties read them. */
+    /** Writes the events to Kafka, where other parties read them: their data, and their fields as a text. */
     public EventType published() {
+        hasText = true;
+        return publishedWithoutText();
+    }
+
+    /** Writes only the events' data to Kafka. */
+    public EventType publishedWithoutText() {
         isPublished = true;
         return this;
     }

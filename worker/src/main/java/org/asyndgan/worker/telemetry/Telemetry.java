@@ -4,8 +4,10 @@ import io.micrometer.core.instrument.Tags;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.asyndgan.core.protocol.EventData;
 import org.asyndgan.core.protocol.RunEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +76,8 @@ public final class Telemetry {
         private final EventType type;
         private final Map<String, Object> fields = new LinkedHashMap<>();
         private final Map<String, Double> numbers = new HashMap<>();
-        private final Map<String, String> texts = new HashMap<>();
+        private final List<String> publicFields = new ArrayList<>();
+        private EventData data = EventData.NONE;
 
         private Event(EventType type) {
             this.type = type;
@@ -86,13 +90,18 @@ public final class Telemetry {
             return local(STEP, now);
         }
 
-        /** Adds a number, or the string form of any other value. */
+        /** Sets what the programs of other parties read. */
+        public Event data(EventData content) {
+            data = content;
+            return this;
+        }
+
+        /** Adds a field for the log, health texts, meters and the published text. */
         public Event with(String field, Object value) {
             if (value instanceof Number number) {
                 numbers.put(field, number.doubleValue());
-            } else {
-                texts.put(field, value.toString());
             }
+            publicFields.add(field);
             return local(field, value);
         }
 
@@ -119,8 +128,14 @@ public final class Telemetry {
             }
             if (type.isPublished && (count == 1 || count % type.publishEvery == 0)) {
                 published++;
-                outbox.accept(new RunEvent(source, Instant.now(), type.name, step, numbers, texts));
+                outbox.accept(new RunEvent(source, Instant.now(), step, type.hasText ? publicText() : "", data));
             }
+        }
+
+        private String publicText() {
+            StringBuilder line = new StringBuilder(type.name + (step > 0 ? " at step " + step : ""));
+            publicFields.forEach(field -> line.append(", " + field + " " + text(field)));
+            return line.toString();
         }
 
         Optional<Double> number(String field) {

@@ -9,7 +9,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micronaut.health.HealthStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import org.asyndgan.core.protocol.EventData;
+import org.asyndgan.core.protocol.EventData.Published;
 import org.asyndgan.core.protocol.RunEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +31,7 @@ class TelemetryTest {
     private final Meters meters = new Meters(registry);
     private final WorkerHealth health = new WorkerHealth();
     private final List<RunEvent> published = new ArrayList<>();
-    private final Telemetry telemetry = new Telemetry("site/mercy", published::add, meters, health);
+    private final Telemetry telemetry = new Telemetry("generator", published::add, meters, health);
     private final Logger root = (Logger) LoggerFactory.getLogger("ROOT");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -50,6 +51,7 @@ class TelemetryTest {
         telemetry
                 .event(ANSWERED)
                 .step(7)
+                .data(new Published(1, 2))
                 .with("site", "mercy")
                 .with("real", 0.25)
                 .emit();
@@ -63,12 +65,11 @@ class TelemetryTest {
         assertThat(health.waitingFor()).isEqualTo("the batch after step 7");
         assertThat(published)
                 .containsExactly(new RunEvent(
-                        "site/mercy",
+                        "generator",
                         published.get(0).at(),
-                        "answered",
                         7,
-                        Map.of("real", 0.25),
-                        Map.of("site", "mercy")));
+                        "answered at step 7, site mercy, real 0.2500",
+                        new Published(1, 2)));
     }
 
     @Test
@@ -76,8 +77,8 @@ class TelemetryTest {
         telemetry.event(ANSWERED).local("real", 0.25).emit();
 
         assertThat(lines().get(0)).contains("0.25");
-        assertThat(published.get(0).values()).isEmpty();
-        assertThat(published.get(0).texts()).isEmpty();
+        assertThat(published.get(0).text()).isEqualTo("answered");
+        assertThat(published.get(0).data()).isEqualTo(EventData.NONE);
         assertThat(registry.find("score").gauges()).isEmpty();
     }
 
@@ -96,7 +97,7 @@ class TelemetryTest {
     void registersNoMeterTwiceAfterAReconnection() {
         telemetry.event(ANSWERED).with("real", 0.25).emit();
 
-        new Telemetry("site/mercy", published::add, meters, health)
+        new Telemetry("generator", published::add, meters, health)
                 .event(ANSWERED)
                 .with("real", 0.75)
                 .emit();
