@@ -25,6 +25,9 @@ class LauncherScriptTest {
     @BeforeEach
     void makeAClone() throws IOException {
         Files.copy(Path.of("..", "asyndgan"), clone.resolve("asyndgan"));
+        Files.copy(
+                Path.of("../infra/build"),
+                Files.createDirectory(clone.resolve("infra")).resolve("build"));
         Files.createDirectory(clone.resolve("command"));
         Files.createFile(clone.resolve("pom.xml"));
         program(clone.resolve("mvnw"), "echo \"$@\" >\"$(dirname \"$0\")/asked\"; exit 1");
@@ -64,6 +67,29 @@ class LauncherScriptTest {
                 .isEqualTo("There is no build of " + options + " for " + system + "-" + machine
                         + ". Use nd4j with cpu (Linux, macOS), torch with cpu (x86-64 Linux, Apple silicon) or either"
                         + " with cuda (x86-64 Linux).");
+    }
+
+    @Test
+    void buildsOnceAndPutsTheLibrariesFirst() throws Exception {
+        Path root = clone.toRealPath();
+        Files.createDirectories(root.resolve("command/src/main"));
+        Files.createFile(root.resolve("command/pom.xml"));
+        program(
+                root.resolve("mvnw"),
+                """
+                mkdir -p base/target && touch base/target/base.jar command/target/command-1.jar library.jar
+                printf %s "$PWD/base/target/base.jar:$PWD/library.jar" >command/target/class-path
+                echo Building AsynDGAN | tee -a builds""");
+        var builder = new ProcessBuilder("bash", root.resolve("infra/build").toString(), "command");
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(builder.start().getInputStream())
+                    .hasContent(root + "/library.jar:" + root + "/command/target/command-1.jar:" + root
+                            + "/base/target/base.jar");
+        }
+
+        assertThat(root.resolve("builds")).hasContent("Building AsynDGAN");
+        assertThat(root.resolve("command/target.lock")).doesNotExist();
     }
 
     @Test
