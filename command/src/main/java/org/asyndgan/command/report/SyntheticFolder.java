@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -149,12 +150,9 @@ public record SyntheticFolder(Path path) {
     public void requireSameClasses(DatasetFolder own) {
         RunSettings run = run();
         for (SiteFolder site : own.sites()) {
-            if (run.classTable().contradicts(site.classNames())) {
-                throw new CodedException(
-                        ErrorCode.DATA_WARNINGS,
-                        "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
-                                + new TreeMap<>(run.classTable().names())
-                                + ". Remap them with --label-map, or add --accept class-names if only the spelling differs.");
+            Optional<String> conflict = run.classTable().conflictWith(site);
+            if (conflict.isPresent()) {
+                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict.get() + ".");
             }
         }
     }

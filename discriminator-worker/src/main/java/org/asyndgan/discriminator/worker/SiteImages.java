@@ -3,8 +3,8 @@ package org.asyndgan.discriminator.worker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
@@ -146,10 +146,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
                     "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with --generator-site-code 0.");
         }
-        if (!accepted.contains(WarningCode.CLASS_NAMES) && run.classTable().contradicts(folder.classNames())) {
-            throw SettingsException.refused("The site's classes are " + folder.classNames() + ", but the run's are "
-                    + new TreeMap<>(run.classTable().names())
-                    + "; remap them with --label-map, or add --accept class-names if only the spelling differs");
+        Optional<String> conflict = run.classTable().conflictWith(folder);
+        if (conflict.isPresent() && !accepted.contains(WarningCode.CLASS_NAMES)) {
+            throw SettingsException.refused(conflict.get());
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,6 +73,16 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         Map<Integer, String> named = new TreeMap<>(names);
         named.entrySet().removeIf(name -> name.getValue().equals(name.getKey().toString()));
         return disagree(named, ofSite);
+    }
+
+    /** Returns an error message, without a full stop, if the site's class names contradict these. */
+    public Optional<String> conflictWith(SiteFolder site) {
+        if (!contradicts(site.classNames())) {
+            return Optional.empty();
+        }
+        return Optional.of("The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
+                + new TreeMap<>(names)
+                + "; remap them with --label-map, or add --accept class-names if only the spelling differs");
     }
 
     /** Whether a site has the class of this value under another value. */

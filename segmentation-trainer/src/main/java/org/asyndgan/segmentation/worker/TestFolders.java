@@ -3,6 +3,7 @@ package org.asyndgan.segmentation.worker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationData;
@@ -63,12 +64,9 @@ final class TestFolders {
             }
         }
         for (SiteFolder site : sites.values()) {
-            if (!properties.accepted().contains(WarningCode.CLASS_NAMES)
-                    && run.classTable().contradicts(site.classNames())) {
-                throw SettingsException.refused(
-                        "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
-                                + new TreeMap<>(run.classTable().names())
-                                + "; remap them with --label-map, or add --accept class-names if only the spelling differs");
+            Optional<String> conflict = run.classTable().conflictWith(site);
+            if (conflict.isPresent() && !properties.accepted().contains(WarningCode.CLASS_NAMES)) {
+                throw SettingsException.refused(conflict.get());
             }
         }
         var all = new DatasetFolder(Path.of(""), List.copyOf(sites.values()));
