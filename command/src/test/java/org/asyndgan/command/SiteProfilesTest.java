@@ -186,6 +186,24 @@ class SiteProfilesTest {
                 .allMatch(warning -> warning.text().contains("--image-mixed-background"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void planMixesTheBackgroundUnlessFivePatientsHaveAllClasses(int patients) throws IOException {
+        new Site().write("a");
+        labelled("0120").write("b");
+        Files.writeString(
+                data().resolve("a/manifest.csv"),
+                IntStream.range(0, 6)
+                        .mapToObj(i -> "\nperson" + i + "_0000.nii,train,p" + i % patients)
+                        .collect(Collectors.joining("", "file,split,patient", "")));
+
+        var sites = DatasetFolder.open(data()).with(LabelMapping.parse(List.of("b:3=unlabelled")));
+        RunSettings run = DataSettings.apply(
+                RunSettings.DEFAULT, Set.of(), DatasetSummary.of(sites).profile(), false);
+
+        assertThat(run.image().mixedBackground()).isEqualTo(patients < 5);
+    }
+
     @Test
     void planStopsAtAChannelInAnotherUnit() throws IOException {
         Site site = new Site();

@@ -111,8 +111,7 @@ public final class DataSettings {
             choose("generator.siteCode", 0);
             choose(
                     "image.mixedBackground",
-                    sites.stream()
-                            .allMatch(site -> site.trainingCases() - site.partialCases() < SiteProfile.MIN_PATIENTS));
+                    sites.stream().allMatch(site -> site.completePatients() < SiteProfile.MIN_PATIENTS));
         }
     }
 

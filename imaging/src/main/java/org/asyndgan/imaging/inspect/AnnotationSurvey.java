@@ -78,6 +78,16 @@ public final class AnnotationSurvey {
         return (int) training().filter(one -> !one.unlabelled().isEmpty()).count();
     }
 
+    /** The number of patients with a usable training case in which no class is declared as unlabelled. */
+    int completePatients() {
+        return (int) site.cases(Split.TRAIN).stream()
+                .filter(file -> cases.get(file).unlabelled().isEmpty()
+                        && cases.get(file).annotatedSlices() > 0)
+                .map(CaseFiles::group)
+                .distinct()
+                .count();
+    }
+
     private Stream<LabelCoverage> training() {
         return site.cases(Split.TRAIN).stream().map(cases::get);
     }

@@ -44,11 +44,12 @@ final class ImageSurvey {
         }
     }
 
-    SiteProfile profile(List<Integer> labels, int partialCases) {
+    SiteProfile profile(List<Integer> labels, AnnotationSurvey annotation) {
         return new SiteProfile(
                 trainingCases,
-                partialCases,
+                annotation.partialCases(),
                 patients.size(),
+                annotation.completePatients(),
                 labels,
                 folder.labelMapping().texts(),
                 folder.classNames(),

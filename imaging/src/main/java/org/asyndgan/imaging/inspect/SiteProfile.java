@@ -19,6 +19,7 @@ import org.asyndgan.imaging.volume.Plane;
  * constructors throw {@link IllegalArgumentException} for values out of range.
  *
  * @param partialCases the training cases with classes that are declared as unlabelled
+ * @param completePatients the patients with a training case in which no class is declared as unlabelled
  * @param labels the label values that occur, ascending
  * @param labelMap the site's rules; all label values in the profile are mapped by them
  * @param classNames by label value
@@ -30,6 +31,7 @@ public record SiteProfile(
         int trainingCases,
         int partialCases,
         int patients,
+        int completePatients,
         List<Integer> labels,
         List<String> labelMap,
         Map<Integer, String> classNames,
@@ -51,6 +53,7 @@ public record SiteProfile(
         requireRange("trainingCases", trainingCases, 0, MAX_COUNT);
         requireRange("partialCases", partialCases, 0, trainingCases);
         requireRange("patients", patients, 1, MAX_COUNT);
+        requireRange("completePatients", completePatients, 0, patients);
         requireRange("the number of labels", labels.size(), 0, LabelMap.MAX_CLASSES);
         labels.forEach(value -> requireRange("a label value", value, 0, 65_535));
         requireRange("the number of channelSets", channelSets.size(), 1, 256);
@@ -104,6 +107,7 @@ public record SiteProfile(
                 trainingCases,
                 partialCases,
                 patients,
+                completePatients,
                 labels,
                 labelMap,
                 classNames,

@@ -113,7 +113,7 @@ final class SiteSurvey {
                 folder,
                 sizes,
                 trainImages,
-                images.profile(List.copyOf(labels.values()), annotation.partialCases()),
+                images.profile(List.copyOf(labels.values()), annotation),
                 bits,
                 darkest,
                 brightest,
