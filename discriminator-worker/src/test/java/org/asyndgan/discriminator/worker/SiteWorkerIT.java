@@ -508,7 +508,9 @@ class SiteWorkerIT {
                 .contains(
                         "protected by differential privacy: epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.00 spent,"
                                 + " for 4 patients. The masks are not.");
-        assertThat(Files.readString(folder.resolve("leaves/later.txt"))).contains("realScore");
+        assertThat(Files.readString(folder.resolve("leaves/later.txt")))
+                .contains("realScore", "copyAlarm")
+                .doesNotContain("stepsPerSecond");
         assertThat(Files.readString(folder.resolve("leaves/settings.txt")))
                 .contains("asyndgan.site.privacy-epsilon=3.0");
     }
