@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
                     + " synthetic data set and a report to runs/demo."
         },
         footer = "  ./asyndgan demo --steps 1000")
-@MainOptions({"--resume", "--no-baselines", "--open", "--steps", "--segmentation-steps", "--mode"})
+@MainOptions({"--resume", "--no-baselines", "--steps", "--segmentation-steps", "--mode"})
 public final class DemoCommand implements Callable<Integer> {
 
     /** Overrides of the {@code train} defaults: a short run. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * A picocli mixin with one flag for each setting of {@link RunSettings}: {@code image.size} is {@code --image-size},
+ * A picocli mixin with flags for the settings of {@link RunSettings}: {@code image.size} is {@code --image-size},
  * and {@code name} is {@code --run}. Flags override {@code --run-file}, which overrides {@code --preset}.
  */
 public final class RunFlags {
@@ -48,6 +48,16 @@ public final class RunFlags {
             .map(name -> "image." + name)
             .toList();
 
+    /** Settings that are computed or rarely changed, and have no flag in any command. */
+    static final List<String> ONLY_IN_RUN_FILE = List.of(
+            "image.classNames",
+            "image.regions",
+            "image.sliceSpacing",
+            "image.sourceSize",
+            "reference.checksum",
+            "generator.averaging",
+            "segmentation.depth");
+
     private final RunSettings defaults;
     private final Map<String, Object> shownDefaults;
     private final Set<String> withoutFlag;
@@ -65,13 +75,12 @@ public final class RunFlags {
                     + " --allow steps=1..226000.")
     private String preset;
 
-    /** Creates flags for all settings except the paths in {@code withoutFlag}. */
+    /** Creates flags for all settings except the paths in {@code withoutFlag} and {@link #ONLY_IN_RUN_FILE}. */
     public RunFlags(RunSettings defaults, String... withoutFlag) {
         this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
         shownDefaults.put("reference.channel", "T1 if there is one, else the first");
-        shownDefaults.put("reference.checksum", "computed from --reference");
     }
 
     /** Shows {@code text} in the help in place of the default value of the given settings. */
@@ -148,7 +157,7 @@ public final class RunFlags {
             String path = prefix + setting.getName();
             if (setting.getType().isRecord()) {
                 declare(path + ".", setting.getType());
-            } else if (!withoutFlag.contains(path)) {
+            } else if (!withoutFlag.contains(path) && !ONLY_IN_RUN_FILE.contains(path)) {
                 options.put(path, option(path, setting));
             }
         }

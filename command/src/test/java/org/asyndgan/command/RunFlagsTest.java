@@ -19,8 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
 class RunFlagsTest {
 
     @Test
-    void everySettingHasAFlagAndADefaultThatIsTypedCountsAsGiven() {
+    void aFlagWithTheDefaultValueCountsAsGiven() {
         Map<String, Object> defaults = RunSettings.DEFAULT.values();
+        assertThat(defaults.keySet()).containsAll(RunFlags.ONLY_IN_RUN_FILE);
+        RunFlags.ONLY_IN_RUN_FILE.forEach(defaults::remove);
         RunFlags flags = parse(defaults.keySet().stream()
                 .map(path -> RunFlags.flag(path) + "="
                         + defaults.get(path).toString().replaceAll("[\\[\\] ]", ""))

@@ -32,6 +32,8 @@ environment variables (`ASYNDGAN_LINK_BROKERS`) or `--config`. An unknown or emp
     @Test
     void thePageIsUpToDate() throws IOException {
         addSection("A run", "generator", RunSettings.Help.class::isInstance);
+        page.append("\nOnly in `--run-file`:\n\n");
+        addWithoutFlag("", RunSettings.class);
         addSection(
                 "All workers",
                 "generator",
@@ -54,6 +56,20 @@ environment variables (`ASYNDGAN_LINK_BROKERS`) or `--config`. An unknown or emp
         assertThat(Path.of("../docs/settings.md"))
                 .as("copy command/%s to docs", generated)
                 .hasSameTextualContentAs(generated);
+    }
+
+    private void addWithoutFlag(String prefix, Class<?> group) {
+        for (RecordComponent setting : group.getRecordComponents()) {
+            String path = prefix + setting.getName();
+            if (setting.getType().isRecord()) {
+                addWithoutFlag(path + ".", setting.getType());
+            } else if (RunFlags.ONLY_IN_RUN_FILE.contains(path)) {
+                String value = RunSettings.DEFAULT.values().get(path).toString();
+                page.append("- `" + path + "`: "
+                        + setting.getAnnotation(RunSettings.Help.class).value()
+                        + (value.isEmpty() ? "" : " (" + value + ")") + ".\n");
+            }
+        }
     }
 
     private void addSection(String title, String command, Predicate<Object> isIncluded) {

@@ -156,7 +156,7 @@ class WrongInputTest {
 
     @Test
     void aLivePageThatIsLeftOutAndOpened() {
-        assertReported(train(data, "--no-live", "--open"), 1, "--open", "--no-live");
+        assertReported(train(data, "--no-live", "--live-port=8080"), 1, "--live-port", "--no-live");
         assertReported(train(data, "--live-port=70000"), 1, "--live-port 70000", "65535");
     }
 

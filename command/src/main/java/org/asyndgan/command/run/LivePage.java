@@ -1,6 +1,5 @@
 package org.asyndgan.command.run;
 
-import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
 import org.asyndgan.command.progress.Screen;
@@ -15,9 +14,6 @@ public final class LivePage implements AutoCloseable {
     @Option(names = "--live-port", paramLabel = "PORT", description = "Port of the live page (any free port).")
     private int port;
 
-    @Option(names = "--open", description = "Opens the live page in a browser.")
-    private boolean isOpened;
-
     private Optional<WorkerThread> worker = Optional.empty();
     private boolean isAnnounced;
 
@@ -27,8 +23,8 @@ public final class LivePage implements AutoCloseable {
             throw new IllegalArgumentException(
                     "--live-port " + port + " must be from 1 to 65535, or 0 for any free port");
         }
-        if (isDisabled && (port != 0 || isOpened)) {
-            throw new IllegalArgumentException("--open and --live-port require the live page; remove --no-live");
+        if (isDisabled && port != 0) {
+            throw new IllegalArgumentException("--live-port requires the live page; remove --no-live");
         }
     }
 
@@ -47,24 +43,9 @@ public final class LivePage implements AutoCloseable {
         if (address.isPresent()) {
             isAnnounced = true;
             screen.note("Live page: " + address.get());
-            if (isOpened) {
-                open(address.get(), screen);
-            }
         } else if (!worker.get().isAlive()) {
             isAnnounced = true;
             screen.note("The live page did not start; the run continues without it. Its log is logs/live.log.");
-        }
-    }
-
-    private static void open(URI address, Screen screen) {
-        String opener = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
-        try {
-            new ProcessBuilder(opener, address.toString())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-        } catch (IOException e) {
-            screen.note("No browser could be opened (" + opener + " is missing). Open " + address + " yourself.");
         }
     }
 

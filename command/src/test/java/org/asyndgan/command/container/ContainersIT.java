@@ -65,8 +65,7 @@ class ContainersIT {
                         "--generator-blocks=1",
                         "--discriminator-width=4",
                         "--segmentation-steps=5",
-                        "--segmentation-width=4",
-                        "--segmentation-depth=2");
+                        "--segmentation-width=4");
                 GenericContainer<?> site =
                         worker("site", "--name=a", "--data=/data", "--approval=DANGEROUSLY_UNCHECKED");
                 GenericContainer<?> segmenter = worker("segment", "--test=/data")) {

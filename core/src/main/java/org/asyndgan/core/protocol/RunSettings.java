@@ -496,7 +496,7 @@ public record RunSettings(
         }
     }
 
-    /** The help text of a setting's command-line flag. */
+    /** The help text of a setting, for its flag and docs/settings.md. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Help {
