@@ -1,11 +1,9 @@
 package org.asyndgan.core.site;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +73,8 @@ public final class CopyCheck {
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
-    /** Each cache entry takes about 60 kB. */
-    private static final int CACHED_DETAILS = 256;
+    /** Views per channel whose detail, about 60 kB, is kept. The others' is computed whenever it is needed. */
+    static final int KEPT_DETAILS = 256;
 
     /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
@@ -86,7 +84,6 @@ public final class CopyCheck {
     private final List<Dihedral> symmetries;
     private final boolean isRgb;
     private final List<Channel> channels = new ArrayList<>();
-    private final Map<View, ImageDetail> details = new LinkedHashMap<>();
 
     /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
     private final Map<String, Integer> resemblances = new HashMap<>();
@@ -132,13 +129,17 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                FloatTensor patch = known(masks.sample(new MaskUse(id, 0)));
+                TrainingSample real = masks.sample(new MaskUse(id, 0));
+                FloatTensor patch = known(real);
                 for (int channel = 0; channel < channelCount; channel++) {
                     GreyGrid grid = grid(patch, channel);
                     if (grid.content() >= MIN_CONTENT) {
                         var sketch = new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)));
-                        views.computeIfAbsent(channel, first -> new ArrayList<>())
-                                .add(new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT));
+                        List<View> ofChannel = views.computeIfAbsent(channel, first -> new ArrayList<>());
+                        ImageDetail detail =
+                                ofChannel.size() < KEPT_DETAILS ? new ImageDetail(grid, real.labels()) : null;
+                        ofChannel.add(
+                                new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT, detail));
                     }
                 }
             }
@@ -348,13 +349,11 @@ public final class CopyCheck {
     }
 
     private ImageDetail detail(View view) {
-        if (details.size() > CACHED_DETAILS) {
-            details.remove(details.keySet().iterator().next());
+        if (view.detailOrNull() != null) {
+            return view.detailOrNull();
         }
-        return details.computeIfAbsent(view, key -> {
-            TrainingSample real = masks.sample(new MaskUse(key.mask(), 0));
-            return new ImageDetail(grid(known(real), key.channel()), real.labels());
-        });
+        TrainingSample real = masks.sample(new MaskUse(view.mask(), 0));
+        return new ImageDetail(grid(known(real), view.channel()), real.labels());
     }
 
     /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
@@ -364,17 +363,19 @@ public final class CopyCheck {
             return sample.image();
         }
         int plane = sample.labels().size();
-        double[] means = new double[sample.image().dim(0)];
-        Arrays.setAll(means, c -> IntStream.range(0, plane)
-                .filter(p -> !unlabelled.isUnknown(p))
-                .mapToDouble(p -> sample.image().at(c * plane + p))
-                .average()
-                .orElse(0));
-        return FloatTensor.generate(
-                i -> unlabelled.isUnknown(i % plane)
-                        ? (float) means[i / plane]
-                        : sample.image().at(i),
-                sample.image().shape());
+        int knownPixels = Math.max(1, plane - unlabelled.unknownPixels());
+        float[] values = sample.image().toArray();
+        for (int first = 0; first < values.length; first += plane) {
+            double sum = 0;
+            for (int p = 0; p < plane; p++) {
+                sum += unlabelled.isUnknown(p) ? 0 : values[first + p];
+            }
+            float mean = (float) (sum / knownPixels);
+            for (int p = 0; p < plane; p++) {
+                values[first + p] = unlabelled.isUnknown(p) ? mean : values[first + p];
+            }
+        }
+        return FloatTensor.adopt(values, sample.image().shape());
     }
 
     private GreyGrid grid(FloatTensor image, int channel) {
@@ -427,7 +428,14 @@ public final class CopyCheck {
     }
 
     /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
-    private record View(String mask, int channel, int image, String patient, ImageSketch sketch, boolean isSparse) {}
+    private record View(
+            String mask,
+            int channel,
+            int image,
+            String patient,
+            ImageSketch sketch,
+            boolean isSparse,
+            ImageDetail detailOrNull) {}
 
     /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
     private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {

@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Dihedral;
 
@@ -18,8 +19,11 @@ final class GreyGrid {
 
     private GreyGrid(float[] pixels) {
         for (int y = 0; y < PADDED; y++) {
-            for (int x = 0; x < PADDED; x++) {
-                padded[y * PADDED + x] = pixels[inside(y - MAX_SHIFT) * SIDE + inside(x - MAX_SHIFT)];
+            int source = inside(y - MAX_SHIFT) * SIDE;
+            System.arraycopy(pixels, source, padded, y * PADDED + MAX_SHIFT, SIDE);
+            for (int x = 0; x < MAX_SHIFT; x++) {
+                padded[y * PADDED + x] = pixels[source];
+                padded[(y + 1) * PADDED - 1 - x] = pixels[source + SIDE - 1];
             }
         }
     }
@@ -28,22 +32,39 @@ final class GreyGrid {
     static GreyGrid of(FloatTensor image, int firstChannel, int channels) {
         int size = image.dim(1);
         float[] pixels = new float[SIDE * SIDE];
-        for (int p = 0; p < pixels.length; p++) {
-            int top = p / SIDE * size / SIDE;
-            int left = p % SIDE * size / SIDE;
-            int bottom = Math.max(top + 1, (p / SIDE + 1) * size / SIDE);
-            int right = Math.max(left + 1, (p % SIDE + 1) * size / SIDE);
-            float sum = 0;
+        float[] row = new float[size];
+        float[] sums = new float[size];
+        for (int y = 0; y < SIDE; y++) {
+            int top = y * size / SIDE;
+            int bottom = Math.max(top + 1, (y + 1) * size / SIDE);
+            Arrays.fill(sums, 0);
             for (int c = firstChannel; c < firstChannel + channels; c++) {
-                for (int y = top; y < bottom; y++) {
-                    for (int x = left; x < right; x++) {
-                        sum += image.at((c * size + y) * size + x);
-                    }
+                for (int source = top; source < bottom; source++) {
+                    image.copyTo((c * size + source) * size, row, 0, size);
+                    add(row, sums);
                 }
             }
-            pixels[p] = sum / (channels * (bottom - top) * (right - left));
+            resampleRow(sums, channels * (bottom - top), pixels, y * SIDE);
         }
         return new GreyGrid(pixels);
+    }
+
+    private static void add(float[] row, float[] sums) {
+        for (int x = 0; x < sums.length; x++) {
+            sums[x] += row[x];
+        }
+    }
+
+    private static void resampleRow(float[] sums, int summedRows, float[] pixels, int first) {
+        for (int x = 0; x < SIDE; x++) {
+            int left = x * sums.length / SIDE;
+            int right = Math.max(left + 1, (x + 1) * sums.length / SIDE);
+            float sum = 0;
+            for (int source = left; source < right; source++) {
+                sum += sums[source];
+            }
+            pixels[first + x] = sum / (summedRows * (right - left));
+        }
     }
 
     /** The number of pixels, with the padding, that differ from the top left one, which is taken as the background. */
@@ -73,6 +94,45 @@ final class GreyGrid {
             System.arraycopy(padded, (y + top + MAX_SHIFT) * PADDED + left + MAX_SHIFT, pixels, y * SIDE, SIDE);
         }
         return pixels;
+    }
+
+    /**
+     * Multiplies a half-size pattern with this grid, {@link #shifted} by -1, 0 and 1 along each axis and {@link #halved}.
+     *
+     * @return four times the 3 × 3 dot products, row-major
+     */
+    float[] halvedProducts(float[] pattern) {
+        float[] products = new float[9];
+        for (int top = 0; top < 3; top++) {
+            for (int y = 0; y < SIDE / 2; y++) {
+                int first = (2 * y + top + MAX_SHIFT - 1) * PADDED + MAX_SHIFT - 1;
+                addRowProducts(pattern, y * SIDE / 2, first, products, 3 * top);
+            }
+        }
+        return products;
+    }
+
+    /** The three horizontal shifts share four sums of vertical neighbours, a to d. */
+    private void addRowProducts(float[] pattern, int patternStart, int first, float[] products, int target) {
+        float left = 0;
+        float middle = 0;
+        float right = 0;
+        float a = padded[first] + padded[first + PADDED];
+        float b = padded[first + 1] + padded[first + 1 + PADDED];
+        for (int x = 0; x < SIDE / 2; x++) {
+            int p = first + 2 * x + 2;
+            float c = padded[p] + padded[p + PADDED];
+            float d = padded[p + 1] + padded[p + 1 + PADDED];
+            float weight = pattern[patternStart + x];
+            left += weight * (a + b);
+            middle += weight * (b + c);
+            right += weight * (c + d);
+            a = c;
+            b = d;
+        }
+        products[target] += left;
+        products[target + 1] += middle;
+        products[target + 2] += right;
     }
 
     /** Halves the side of a square, row-major image by averaging blocks of 2 × 2 pixels. */
@@ -105,16 +165,19 @@ final class GreyGrid {
     private static float[] transposedRowMeans(float[] pixels, int side, int radius) {
         float[] means = new float[pixels.length];
         float share = 1f / (2 * radius + 1);
-        for (int y = 0; y < side; y++) {
-            int first = y * side;
-            int last = first + side - 1;
-            float sum = 0;
-            for (int x = -radius; x <= radius; x++) {
-                sum += pixels[first + Math.max(0, x)];
+        // All rows advance together, so that no addition waits for the previous one.
+        float[] sums = new float[side];
+        for (int x = -radius; x <= radius; x++) {
+            for (int y = 0; y < side; y++) {
+                sums[y] += pixels[y * side + Math.max(0, x)];
             }
-            for (int p = first; p <= last; p++) {
-                means[(p - first) * side + y] = sum * share;
-                sum += pixels[Math.min(last, p + radius + 1)] - pixels[Math.max(first, p - radius)];
+        }
+        for (int x = 0; x < side; x++) {
+            int entering = Math.min(side - 1, x + radius + 1);
+            int leaving = Math.max(0, x - radius);
+            for (int y = 0; y < side; y++) {
+                means[x * side + y] = sums[y] * share;
+                sums[y] += pixels[y * side + entering] - pixels[y * side + leaving];
             }
         }
         return means;

@@ -67,18 +67,20 @@ final class ImageDetail {
 
     /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and one-pixel shifts. */
     double correlation(List<GreyGrid> poses) {
-        float[] aligned = {};
+        GreyGrid bestPose = poses.get(0);
+        int bestShift = 0;
         double best = -1;
         for (GreyGrid pose : poses) {
-            for (int shift = 0; shift < 9; shift++) {
-                float[] shifted = pose.shifted(shift / 3 - 1, shift % 3 - 1);
-                double match = Math.abs(dot(edges, GreyGrid.halved(shifted, SIDE)));
-                if (match > best) {
-                    best = match;
-                    aligned = shifted;
+            float[] products = pose.halvedProducts(edges);
+            for (int shift = 0; shift < products.length; shift++) {
+                if (Math.abs(products[shift]) > best) {
+                    best = Math.abs(products[shift]);
+                    bestPose = pose;
+                    bestShift = shift;
                 }
             }
         }
+        float[] aligned = bestPose.shifted(bestShift / 3 - 1, bestShift % 3 - 1);
         return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
     }
 
@@ -99,9 +101,12 @@ final class ImageDetail {
         for (int p = 0; p < pixels.length; p++) {
             sums[regions[p]] += pixels[p];
         }
+        for (int region = 0; region < sums.length; region++) {
+            sums[region] /= Math.max(1, regionSizes[region]);
+        }
         float[] means = new float[pixels.length];
         for (int p = 0; p < pixels.length; p++) {
-            means[p] = (float) sums[regions[p]] / regionSizes[regions[p]];
+            means[p] = (float) sums[regions[p]];
         }
         return means;
     }
@@ -143,17 +148,22 @@ final class ImageDetail {
         int[] classes = new int[SIDE * SIDE];
         Arrays.setAll(classes, p -> mask.at(centre(p / SIDE, size) * size + centre(p % SIDE, size)));
         int[] depth = new int[classes.length];
+        Arrays.fill(depth, MAX_DEPTH);
         int[] foreign = new int[classes.length];
         int[] facesHigher = new int[classes.length];
-        for (int p = 0; p < classes.length; p++) {
-            for (int y = p / SIDE - 1; y <= p / SIDE + 1; y++) {
-                for (int x = p % SIDE - 1; x <= p % SIDE + 1; x++) {
-                    int neighbour = classes[GreyGrid.inside(y) * SIDE + GreyGrid.inside(x)];
-                    foreign[p] += neighbour != classes[p] ? 1 : 0;
-                    facesHigher[p] |= neighbour > classes[p] ? 1 : 0;
+        for (int offset = 0; offset < 9; offset++) {
+            for (int y = 0; y < SIDE; y++) {
+                int row = GreyGrid.inside(y + offset / 3 - 1) * SIDE;
+                for (int x = 0; x < SIDE; x++) {
+                    int p = y * SIDE + x;
+                    int neighbour = classes[row + GreyGrid.inside(x + offset % 3 - 1)];
+                    if (neighbour != classes[p]) {
+                        foreign[p]++;
+                        facesHigher[p] |= neighbour > classes[p] ? 1 : 0;
+                        depth[p] = 0;
+                    }
                 }
             }
-            depth[p] = foreign[p] > 0 ? 0 : MAX_DEPTH;
         }
         // The two passes of the city-block distance transform.
         for (int step : new int[] {1, -1}) {

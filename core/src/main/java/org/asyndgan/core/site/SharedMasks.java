@@ -51,6 +51,8 @@ import org.asyndgan.imaging.reference.TissueBands;
  *
  * <p>An id is a truncated SHA-256 hash of the site's secret and a counter. It reveals nothing about file, patient or
  * order without the secret, and it is stable across restarts.
+ *
+ * <p>Immutable and thread-safe: every call decodes its samples into new arrays.
  */
 public final class SharedMasks {
 
@@ -348,9 +350,9 @@ public final class SharedMasks {
     /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */
     public TrainingSample sample(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample sample = dataset.sample(view.caseIndex(), view.seed(), view.patch());
+        TrainingSample sample = dataset.eightBitSample(view.caseIndex(), view.seed(), view.patch());
         Dihedral symmetry = new Dihedral(use.flip());
-        return asTrainedOn(sample).transformed(symmetry::of, symmetry::of).inEightBits();
+        return asTrainedOn(sample).transformed(symmetry::of, symmetry::of);
     }
 
     private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}

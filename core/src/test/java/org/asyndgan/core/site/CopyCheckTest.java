@@ -84,6 +84,17 @@ class CopyCheckTest {
     }
 
     @Test
+    void findsACopyOfAnImageWhoseDetailIsNotKept() {
+        int last = CopyCheck.KEPT_DETAILS;
+        TexturedSite large = TexturedSite.of(RUN, last + 1);
+
+        Optional<Alarm> alarm =
+                large.check(Mode.PAUSE, List.of()).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
+
+        assertThat(alarm.map(Alarm::image)).hasValue(last);
+    }
+
+    @Test
     void ignoresConstantImages() {
         TrainingSample head = head(RUN, 0, 0);
         TrainingSample blank = new TrainingSample(map(head.image(), i -> -0.3), head.labels());

@@ -273,9 +273,9 @@ public final class SiteDataset {
         return train.get(index).sample(window(index, seed));
     }
 
-    /** Returns a patch of {@link #sample(int, long)}, without decoding the rest. */
-    public TrainingSample sample(int index, long seed, Crop patch) {
-        return train.get(index).sample(window(index, seed).then(patch));
+    /** Returns a patch of {@link #sample(int, long)} in eight bits, without decoding the rest. */
+    public TrainingSample eightBitSample(int index, long seed, Crop patch) {
+        return train.get(index).eightBitSample(window(index, seed).then(patch));
     }
 
     /** The index of the first slice of a training image's volume. With equal seeds, all its slices get the same crop. */

@@ -17,6 +17,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
@@ -34,6 +35,11 @@ import org.asyndgan.imaging.image.Unlabelled;
 record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source source) {
 
     private static final float STEPS = 65535;
+
+    /** The intensity of each stored value. */
+    private static final FloatTensor EXACT = FloatTensor.generate(value -> value / STEPS * 2 - 1, 1 << Character.SIZE);
+
+    private static final FloatTensor EIGHT_BIT = EightBit.rounded(EXACT);
 
     WorkingCase(Storage storage, Layout layout, Source source) {
         this(storage, layout, LabelMap.generate(1, layout.classes(), layout.classes(), k -> k), source);
@@ -132,16 +138,26 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
     }
 
     TrainingSample sample(Crop window) {
+        return decode(window, EXACT);
+    }
+
+    TrainingSample eightBitSample(Crop window) {
+        return decode(window, EIGHT_BIT);
+    }
+
+    private TrainingSample decode(Crop window, FloatTensor intensities) {
         LabelMap labels = labels(window);
         int side = window.side();
-        ByteBuffer rows =
-                ByteBuffer.wrap(storage.read(layout.rowStart(window.top()), layout.rowStart(window.top() + side)));
+        CharBuffer rows = ByteBuffer.wrap(
+                        storage.read(layout.rowStart(window.top()), layout.rowStart(window.top() + side)))
+                .asCharBuffer();
+        char[] row = new char[side];
         float[] image = new float[layout.channels() * side * side];
         for (int c = 0; c < layout.channels(); c++) {
             for (int y = 0; y < side; y++) {
-                rows.position(layout.rowStart(y) + Character.BYTES * (c * width() + window.left()));
+                rows.get((y * layout.channels() + c) * width() + window.left(), row);
                 for (int x = 0; x < side; x++) {
-                    image[(c * side + y) * side + x] = rows.getChar() / STEPS * 2 - 1;
+                    image[(c * side + y) * side + x] = intensities.at(row[x]);
                 }
             }
         }

@@ -85,7 +85,11 @@ public record Crop(int top, int left, int side) {
      */
     public FloatTensor of(FloatTensor image) {
         requireInside(image.dim(1), image.dim(2));
-        return FloatTensor.generate(i -> image.at(source(i, image.dim(1), image.dim(2))), image.dim(0), side, side);
+        float[] values = new float[image.dim(0) * side * side];
+        for (int start = 0; start < values.length; start += side) {
+            image.copyTo(source(start, image.dim(1), image.dim(2)), values, start, side);
+        }
+        return FloatTensor.adopt(values, image.dim(0), side, side);
     }
 
     public LabelMap of(LabelMap labels) {
@@ -93,8 +97,14 @@ public record Crop(int top, int left, int side) {
         if (labels.size() == side * side) {
             return labels;
         }
-        return LabelMap.generate(
-                side, side, labels.classes(), p -> labels.at(source(p, labels.height(), labels.width())));
+        byte[] indices = new byte[side * side];
+        for (int start = 0; start < indices.length; start += side) {
+            int first = source(start, labels.height(), labels.width());
+            for (int x = 0; x < side; x++) {
+                indices[start + x] = (byte) labels.at(first + x);
+            }
+        }
+        return LabelMap.adopt(side, side, labels.classes(), indices);
     }
 
     /** Converts a row-major position in the crop, [C, side, side], to that in an image [C, height, width]. */

@@ -37,12 +37,17 @@ public record Dihedral(int element) {
         }
         int height = image.dim(1);
         int width = image.dim(2);
-        int plane = height * width;
-        return FloatTensor.generate(
-                i -> image.at(i - i % plane + source(i % plane, height, width)),
-                image.dim(0),
-                turnedHeight(height, width),
-                turnedWidth(height, width));
+        int rows = turnedHeight(height, width);
+        int columns = turnedWidth(height, width);
+        int stride = stride(height, width);
+        float[] turned = new float[image.size()];
+        for (int row = 0; row < image.dim(0) * rows; row++) {
+            int first = row / rows * height * width + source(row % rows * columns, height, width);
+            for (int x = 0; x < columns; x++) {
+                turned[row * columns + x] = image.at(first + x * stride);
+            }
+        }
+        return FloatTensor.adopt(turned, image.dim(0), rows, columns);
     }
 
     public LabelMap of(LabelMap labels) {
@@ -51,11 +56,21 @@ public record Dihedral(int element) {
         }
         int height = labels.height();
         int width = labels.width();
-        return LabelMap.generate(
-                turnedHeight(height, width),
-                turnedWidth(height, width),
-                labels.classes(),
-                p -> labels.at(source(p, height, width)));
+        int columns = turnedWidth(height, width);
+        int stride = stride(height, width);
+        byte[] turned = new byte[labels.size()];
+        for (int start = 0; start < turned.length; start += columns) {
+            int first = source(start, height, width);
+            for (int x = 0; x < columns; x++) {
+                turned[start + x] = (byte) labels.at(first + x * stride);
+            }
+        }
+        return LabelMap.adopt(turnedHeight(height, width), columns, labels.classes(), turned);
+    }
+
+    /** The distance between the sources of two neighbours in a row of the result. */
+    private int stride(int height, int width) {
+        return source(1, height, width) - source(0, height, width);
     }
 
     /** Returns the row-major position in an image of this height and width that is moved to {@code position}. */

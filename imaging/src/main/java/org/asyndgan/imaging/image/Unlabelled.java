@@ -62,9 +62,18 @@ public record Unlabelled(Map<Integer, Integer> hosts, LabelMap pixelsOrNull) {
 
     /** Overwrites the unknown pixels in all channels of [C, H, W]. */
     public FloatTensor blanked(FloatTensor maps, float value) {
-        return pixelsOrNull == null
-                ? maps
-                : FloatTensor.generate(i -> isUnknown(i % pixelsOrNull.size()) ? value : maps.at(i), maps.shape());
+        if (pixelsOrNull == null) {
+            return maps;
+        }
+        float[] values = maps.toArray();
+        for (int first = 0; first < values.length; first += pixelsOrNull.size()) {
+            for (int p = 0; p < pixelsOrNull.size(); p++) {
+                if (isUnknown(p)) {
+                    values[first + p] = value;
+                }
+            }
+        }
+        return FloatTensor.adopt(values, maps.shape());
     }
 
     /** Gives unknown pixels near known ones the class of the nearest, so that a mask keeps the shape of its structures. */

@@ -70,7 +70,8 @@ class CaseCacheTest {
         assertThat(cached.fingerprint()).isEqualTo(expected.fingerprint());
         assertThat(cached.testSamples()).isNotEmpty().isEqualTo(expected.testSamples());
         Crop patch = new Crop(3, 5, 8);
-        assertThat(cached.sample(2, 7, patch)).isEqualTo(expected.sample(2, 7).cropped(patch));
+        assertThat(cached.eightBitSample(2, 7, patch))
+                .isEqualTo(expected.sample(2, 7).cropped(patch).inEightBits());
     }
 
     @Test
