@@ -65,6 +65,9 @@ public final class SiteDiscriminator {
     /** The real half of the next step, if its gradient has been precomputed. */
     private Optional<HalfLoss> ahead = Optional.empty();
 
+    /** Both halves of the next step, if {@link #prepare} has computed their gradient. */
+    private Optional<PendingStep> prepared = Optional.empty();
+
     private GeneratorVersion lastAnswered = GeneratorVersion.INITIAL;
 
     /** Optimiser steps, including those of the warm-up. */
@@ -119,14 +122,14 @@ public final class SiteDiscriminator {
             warmUp();
         }
         lastAnswered = batch.generatedBy();
-        DiscriminatorBatch fake = batchOf(AugmentedSample.synthetic(run, masks.samplesOf(batch), steps));
-
-        HalfLoss onReal = privacy.isPresent() ? privacy.get().learn(batch) : ahead.orElseGet(this::learnReal);
-        HalfLoss onFake = fake.learn(/* isReal= */ false);
+        PendingStep pending =
+                prepared.filter(step -> step.batch().equals(batch)).orElseGet(() -> accumulate(batch));
+        HalfLoss onReal = pending.onReal();
+        HalfLoss onFake = pending.onFake();
         descend();
         answers++;
 
-        DiscriminatorBatch.GeneratorLoss adversarial = fake.generatorLoss();
+        DiscriminatorBatch.GeneratorLoss adversarial = pending.fake().generatorLoss();
         FloatTensor gradient = masks.blanked(adversarial.gradient(), 0);
 
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
@@ -159,6 +162,7 @@ public final class SiteDiscriminator {
     private void descend() {
         optimizer.step(Math.max(MIN_LEARNING_RATE, run.discriminatorRate().at(answers, run.steps())));
         ahead = Optional.empty();
+        prepared = Optional.empty();
         steps++;
     }
 
@@ -185,7 +189,25 @@ public final class SiteDiscriminator {
         }
     }
 
+    /**
+     * Precomputes the gradient of D's weights for a batch that it {@link #accepts}. Nothing that a snapshot holds changes,
+     * so the batch leaves no trace unless it is answered next. Skipped before the warm-up and under DP-SGD.
+     */
+    void prepare(SyntheticBatch batch) {
+        if (privacy.isEmpty() && steps > 0) {
+            prepared = Optional.of(accumulate(batch));
+        }
+    }
+
+    private PendingStep accumulate(SyntheticBatch batch) {
+        DiscriminatorBatch fake = batchOf(AugmentedSample.synthetic(run, masks.samplesOf(batch), steps));
+        HalfLoss onReal = privacy.isPresent() ? privacy.get().learn(batch) : ahead.orElseGet(this::learnReal);
+        ahead = Optional.empty();
+        return new PendingStep(batch, fake, onReal, fake.learn(/* isReal= */ false));
+    }
+
     private HalfLoss learnReal() {
+        prepared = Optional.empty();
         network.parameters().zeroGradients();
         return batchOf(realSamples.at(steps)).learn(/* isReal= */ true);
     }
@@ -286,4 +308,7 @@ public final class SiteDiscriminator {
      * @param lastAnswered the generator version of the last batch that was answered with a gradient
      */
     public record State(long steps, long answers, GeneratorVersion lastAnswered, InputHashChain history) {}
+
+    /** A step whose gradient is in the network, but has not been applied. */
+    private record PendingStep(SyntheticBatch batch, DiscriminatorBatch fake, HalfLoss onReal, HalfLoss onFake) {}
 }

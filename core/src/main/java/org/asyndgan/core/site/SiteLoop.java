@@ -3,6 +3,7 @@ package org.asyndgan.core.site;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -18,7 +19,7 @@ import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
 /**
- * A site's duty cycle on one thread: reads synthetic batches and sends one answer for each.
+ * A site's duty cycle: reads synthetic batches and sends one answer for each. Not thread-safe.
  *
  * <p>The centre controls the log, including its offsets, so the loop trusts only its {@link AnswerJournal}:
  *
@@ -170,6 +171,7 @@ public final class SiteLoop {
     }
 
     private void answer(SiteInbox.Received received) {
+        long start = nanoTime.getAsLong();
         if (!passesCopyCheck(received)) {
             return;
         }
@@ -179,7 +181,6 @@ public final class SiteLoop {
             return;
         }
         long stepsBefore = discriminator.steps();
-        long start = nanoTime.getAsLong();
         SiteAnswer answer = answerOrLeave(received.batch());
         if (answer instanceof SiteGradient gradient) {
             journal.addGradient(received, stepsBefore, discriminator.steps(), logged);
@@ -202,7 +203,7 @@ public final class SiteLoop {
         }
         CopyCheck check = copyCheck.get();
         boolean isFirst = check.status() != CopyCheckStatus.ALARM;
-        Optional<CopyCheck.Alarm> alarm = check.check(received.batch());
+        Optional<CopyCheck.Alarm> alarm = whilePreparing(received.batch(), check::check);
         if (alarm.isPresent() && check.mode() == CopyCheck.Mode.PAUSE) {
             transitionTo(Participation.COPY_ALARM);
             observer.copyAlarm(alarm.get());
@@ -216,6 +217,11 @@ public final class SiteLoop {
             observer.copyAlarm(alarm.get());
         }
         return true;
+    }
+
+    /** Checks a batch on another thread while D computes the part of its step that can still be discarded. */
+    private <T> T whilePreparing(SyntheticBatch batch, Function<SyntheticBatch, T> check) {
+        return Overlap.run("copy-check", () -> check.apply(batch), () -> discriminator.prepare(batch));
     }
 
     private void replay(SiteInbox.Delivery next) {
@@ -240,9 +246,9 @@ public final class SiteLoop {
     /** Repeats a step. The latest gradient is sent again, with the same bits, if it has not reached the log. */
     private void retrain(SiteInbox.Received received) {
         SyntheticBatch batch = received.batch();
-        boolean passes = copyCheck.isEmpty() || copyCheck.get().passesAgain(batch);
-        discriminator.pay(batch, /* wasAnswered= */ true);
         long start = nanoTime.getAsLong();
+        boolean passes = copyCheck.isEmpty() || whilePreparing(batch, copyCheck.get()::passesAgain);
+        discriminator.pay(batch, /* wasAnswered= */ true);
         SiteAnswer answer = answerOrLeave(batch);
         position = received.offset() + 1;
         replayed++;

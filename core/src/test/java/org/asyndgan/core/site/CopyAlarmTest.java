@@ -12,10 +12,13 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.EightBitGradient;
 import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteRefusal;
+import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.simulation.MemoryAccount;
 import org.asyndgan.core.simulation.MemorySnapshots;
 import org.asyndgan.core.simulation.Momentum;
@@ -80,6 +83,24 @@ class CopyAlarmTest {
     }
 
     @Test
+    void checkingChangesNoAnswerAndARefusedBatchLeavesNoTrace() {
+        SiteDiscriminator unchecked =
+                TinySite.discriminator(RUN, site.masks(), account, network -> new Momentum(network.parameters()));
+        SiteAnswer first = unchecked.answer(site.batch(0, 0, honest));
+        SiteAnswer second = unchecked.answer(site.batch(1, 0, honest));
+        send(honest, honest, site.real(3));
+
+        run(Mode.PAUSE);
+
+        assertThat(topics.answers.all()).startsWith(asSent(first), asSent(second));
+        assertThat(discriminator.snapshot().state())
+                .isEqualTo(unchecked.snapshot().state());
+        assertThat(TinySite.weights(discriminator)).isEqualTo(TinySite.weights(unchecked));
+        SyntheticBatch sameIdAsTheCopy = site.batch(2, 0, honest);
+        assertThat(discriminator.answer(sameIdAsTheCopy)).isEqualTo(unchecked.answer(sameIdAsTheCopy));
+    }
+
+    @Test
     void raisesNoAlarmForABatchThatIsOnlyReplayed() {
         send(honest, honest, site.real(3));
         run(Mode.OFF);
@@ -139,6 +160,10 @@ class CopyAlarmTest {
         account = Optional.of(new MemoryAccount(6, 10));
 
         assertThatThrownBy(() -> run(Mode.REPORT)).hasMessageContaining("not covered by differential privacy");
+    }
+
+    private static SiteGradient asSent(SiteAnswer answer) {
+        return EightBitGradient.rounded(((SiteGradient) answer).withoutRealImages());
     }
 
     private Participation published() {

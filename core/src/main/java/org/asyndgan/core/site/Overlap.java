@@ -1,0 +1,37 @@
+package org.asyndgan.core.site;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/** Runs two pieces of work at the same time. */
+final class Overlap {
+
+    private Overlap() {}
+
+    /**
+     * Computes a result on a new thread while the caller does other work. Both have ended when this returns or throws,
+     * so what only one of them uses needs no lock. Exceptions are rethrown unchanged, the background's if both fail.
+     */
+    static <T> T run(String threadName, Supplier<T> background, Runnable foreground) {
+        var future = CompletableFuture.supplyAsync(background, task -> new Thread(task, threadName).start());
+        T result;
+        try {
+            foreground.run();
+        } finally {
+            result = await(future);
+        }
+        return result;
+    }
+
+    private static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+}
