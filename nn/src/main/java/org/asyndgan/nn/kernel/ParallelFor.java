@@ -1,9 +1,12 @@
 package org.asyndgan.nn.kernel;
 
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Runs a loop in parallel on the engine's threads.
@@ -21,9 +24,8 @@ public final class ParallelFor {
     /** Spin iterations (a few microseconds) before the waiting caller parks. */
     private static final int SPINS = 1000;
 
-    private static final ReentrantLock BUSY = new ReentrantLock();
-
-    private static volatile Helper[] helpers = {};
+    /** Each loop borrows its helpers, so that several networks can compute in parallel at once. */
+    private static final Deque<Helper> IDLE = new ConcurrentLinkedDeque<>();
 
     private ParallelFor() {}
 
@@ -40,28 +42,17 @@ public final class ParallelFor {
      */
     public static void share(int count, long elements, Part loop) {
         int threads = Threads.count();
-        if (threads == 1 || count == 1 || elements < MIN_PARALLEL_ELEMENTS || !BUSY.tryLock()) {
+        if (threads == 1 || count <= 1 || elements < MIN_PARALLEL_ELEMENTS) {
             loop.run(0, count);
             return;
         }
+        Helper[] helpers = new Helper[Math.min(count, threads) - 1];
+        Arrays.setAll(helpers, i -> Objects.requireNonNullElseGet(IDLE.poll(), Helper::new));
         try {
-            new Job(loop, count, Math.min(count, threads * PARTS_PER_THREAD)).run(helpers(threads - 1));
+            new Job(loop, count, Math.min(count, threads * PARTS_PER_THREAD)).run(helpers);
         } finally {
-            BUSY.unlock();
+            Arrays.asList(helpers).forEach(IDLE::push);
         }
-    }
-
-    private static Helper[] helpers(int wanted) {
-        Helper[] present = helpers;
-        if (present.length < wanted) {
-            Helper[] more = new Helper[wanted];
-            for (int i = 0; i < wanted; i++) {
-                more[i] = i < present.length ? present[i] : new Helper(i);
-            }
-            helpers = more;
-            return more;
-        }
-        return present.length == wanted ? present : Arrays.copyOf(present, wanted);
     }
 
     private static final class Job {
@@ -116,30 +107,27 @@ public final class ParallelFor {
     /** A daemon thread that waits for jobs. */
     private static final class Helper {
 
-        private volatile Job job;
+        private final AtomicReference<Job> job = new AtomicReference<>();
         private final Thread thread;
 
-        Helper(int number) {
-            thread = new Thread(this::serve, "engine-" + (number + 1));
+        Helper() {
+            thread = new Thread(this::serve, "engine");
             thread.setDaemon(true);
             thread.start();
         }
 
         void give(Job next) {
-            job = next;
+            job.set(next);
             LockSupport.unpark(thread);
         }
 
         private void serve() {
             while (true) {
-                Job current = job;
+                Job current = job.getAndSet(null);
                 if (current == null) {
                     LockSupport.park(this);
                 } else {
                     current.work();
-                    if (job == current) {
-                        job = null;
-                    }
                 }
             }
         }

@@ -3,6 +3,7 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,21 @@ class DeterminismTest {
     @Tag("long")
     void onTwoThreads() throws Exception {
         anotherProcessEndsInTheSameBits(2);
+    }
+
+    @Test
+    @Tag("long")
+    void whileOtherNetworksTrainInTheSameProcess() {
+        int usual = Threads.count();
+        try {
+            Engine.useThreads(2);
+            String alone = TrainingRun.hashCodes();
+            var other = CompletableFuture.supplyAsync(TrainingRun::hashCodes);
+
+            assertThat(List.of(TrainingRun.hashCodes(), other.join())).containsOnly(alone);
+        } finally {
+            Engine.useThreads(usual);
+        }
     }
 
     private static void anotherProcessEndsInTheSameBits(int threads) throws Exception {
