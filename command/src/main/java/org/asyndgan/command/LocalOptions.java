@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
+import org.asyndgan.command.plan.ComputeThreads;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalReferences;
 import org.asyndgan.command.plan.LocalSettings;
@@ -21,6 +22,8 @@ import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.worker.setting.Settings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +47,12 @@ final class LocalOptions {
             paramLabel = "E",
             description = "Trains every discriminator under differential privacy with this budget.")
     private Double privacyEpsilon;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Compute threads per network; affects rounding (a quarter to half of the cores).")
+    private int threads;
 
     @Option(
             names = "--set",
@@ -74,6 +83,9 @@ final class LocalOptions {
     int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
         LogFile.anywhere();
         page.requireConsistent();
+        if (threads < 0) {
+            throw new IllegalArgumentException("--threads " + threads + " must be at least 1, or 0 for the default");
+        }
         RunSettings requested = DEFAULTS.with(given);
         RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
         RunLock lock = RunLock.acquire(runs, requested.name());
@@ -95,6 +107,8 @@ final class LocalOptions {
             }
             LocalData images = resume ? LocalData.of(folder) : prepare(requested, plan, folder, screen);
             LogFile.at(folder.log("command"));
+            Engine.useThreads(ComputeThreads.settle(
+                    folder, threads, Threads.available(), images.sites().size(), screen::note));
             return new LocalRun(folder, images, screen, page, WorkerFlags::parse).execute();
         }
     }
@@ -135,6 +149,10 @@ final class LocalOptions {
             properties.put(LocalSettings.EPSILON, privacyEpsilon.toString());
         }
         Settings.requireKnown(properties);
+        if (properties.containsKey(ComputeThreads.PROPERTY)) {
+            throw new IllegalArgumentException(
+                    "--set " + ComputeThreads.PROPERTY + " would apply only to the workers; use --threads");
+        }
         for (String name : properties.keySet()) {
             if (!noBaselines && name.startsWith("asyndgan.segmenter.")) {
                 throw new IllegalArgumentException("--set " + name + " would apply only to the U-Net trained on"

@@ -1,9 +1,11 @@
 package org.asyndgan.command;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.asyndgan.command.plan.ComputeThreads;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.run.LocalReplay;
@@ -65,14 +67,16 @@ public final class ReplayCommand implements Callable<Integer> {
                     spec.commandLine().getOut()::println);
             return 0;
         }
-        if (flags.isGiven() || initialWeights != null || reference.isPresent()) {
+        if (flags.isGiven(ComputeThreads.PROPERTY) || initialWeights != null || reference.isPresent()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name
-                            + " is a local run and uses its saved settings; remove all flags except --runs and "
+                            + " is a local run and uses its saved settings; remove all flags except --runs, --threads and "
                             + FROM_SNAPSHOT + ".");
         }
-        return new LocalReplay(RunFolder.existing(local.runs, local.name))
-                .execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+        List<String> passed = new ArrayList<>(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+        // --set takes precedence over the run's saved --threads.
+        flags.arguments().flags().forEach((name, value) -> passed.add("--set=" + name + "=" + value));
+        return new LocalReplay(RunFolder.existing(local.runs, local.name)).execute(passed);
     }
 }

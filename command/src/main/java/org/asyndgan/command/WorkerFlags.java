@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.RunSettings;
@@ -129,9 +130,11 @@ final class WorkerFlags {
         return Settings.bind(arguments(), LinkProperties.class).settings();
     }
 
-    /** Whether any flag for a setting, a kit or a settings file was given. */
-    boolean isGiven() {
-        return kit != null || config != null || !arguments().flags().isEmpty();
+    /** Whether any flag for a setting, a kit or a settings file was given, other than for these settings. */
+    boolean isGiven(String... exceptions) {
+        return kit != null
+                || config != null
+                || !Set.of(exceptions).containsAll(arguments().flags().keySet());
     }
 
     @Spec

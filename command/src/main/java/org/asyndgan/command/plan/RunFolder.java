@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
@@ -30,13 +31,14 @@ public record RunFolder(Path path) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LOCAL = "local.json";
+    private static final String THREADS = "threads";
 
     /** Marks a folder created by this class. A non-empty folder without the marker is never replaced. */
     private static final String MARKER = ".asyndgan-run";
 
     /** The files and subfolders that may exist before the generator's first step. */
     private static final Set<String> BEFORE_FIRST_STEP =
-            Set.of("data", "data.part", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
+            Set.of("data", "data.part", "broker", "registry", "state", "logs", "run.json", LOCAL, THREADS, MARKER);
 
     /**
      * Creates the folder of a new run, replacing a run that failed before its first step. A run that is still starting
@@ -140,6 +142,22 @@ public record RunFolder(Path path) {
             return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
         } catch (IOException e) {
             throw unreadable(path.resolve(LOCAL), e);
+        }
+    }
+
+    void keepThreads(int threads) {
+        write(THREADS, threads + "\n");
+    }
+
+    /** Reads the run's latest {@link ComputeThreads}, if it has chosen any, or fails with ADG-322. */
+    public Optional<Integer> threads() {
+        Path file = path.resolve(THREADS);
+        try {
+            return Files.exists(file)
+                    ? Optional.of(Integer.valueOf(Files.readString(file).strip()))
+                    : Optional.empty();
+        } catch (IOException | NumberFormatException e) {
+            throw unreadable(file, e);
         }
     }
 

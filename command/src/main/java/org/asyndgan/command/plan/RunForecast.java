@@ -10,7 +10,7 @@ import org.asyndgan.core.protocol.RunSettings;
  * @param sites number of discriminators
  * @param uNets number of U-Nets
  * @param laterUNets how many of them need the synthetic images, and so start after the GAN
- * @param cores number of cores shared by the workers, each of which uses one
+ * @param cores number of cores shared by the workers, each counted as using one, so more {@link ComputeThreads} may end a run earlier
  * @param images number of real training pictures or slices
  */
 public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets, int cores, long images) {

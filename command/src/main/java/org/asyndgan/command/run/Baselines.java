@@ -15,8 +15,8 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.evaluation.Comparison;
 import org.asyndgan.evaluation.TrainingSet;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.kernel.Threads;
 
 /**
  * Trains the U-Nets that need real images in background threads. Those on real images alone use the CPU while the GAN's
@@ -36,8 +36,6 @@ final class Baselines implements AutoCloseable {
 
     /** Starts training, one U-Net at a time. */
     void start(LocalData data, RunFolder folder) {
-        // Use one thread, as the segmentation trainer does, so that scores do not depend on the core count.
-        Engine.useThreads(1);
         comparison = Comparison.ofBaselines(
                 run, data.folder(), data.summary(), folder.path().resolve("baselines"));
         for (TrainingSet set : TrainingSet.baselines(data.siteNames())) {
@@ -52,13 +50,13 @@ final class Baselines implements AutoCloseable {
         }
     }
 
-    /** Allows up to {@code cores} U-Nets to train concurrently, as far as memory permits. */
+    /** Trains as many U-Nets concurrently as it takes to fill these cores, as far as memory permits. */
     void useCores(int cores) {
         MemoryEstimate each = SegmentationTraining.memory(run);
         int count = 1;
         // Reserve the memory of one extra U-Net for the broker and the images.
         for (MemoryEstimate all = each.plus(each).plus(each);
-                count < cores && all.shortage().isEmpty();
+                count * Threads.count() < cores && all.shortage().isEmpty();
                 all = all.plus(each)) {
             count++;
         }

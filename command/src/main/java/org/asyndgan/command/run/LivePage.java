@@ -7,7 +7,7 @@ import org.asyndgan.command.progress.Screen;
 import picocli.CommandLine.Option;
 
 /** The options and the worker of a local run's live page. If the page fails, the run continues without it. */
-public final class LivePage implements AutoCloseable {
+public final class LivePage {
 
     @Option(names = "--no-live", description = "Disables the live page on 127.0.0.1.")
     private boolean isDisabled;
@@ -66,13 +66,5 @@ public final class LivePage implements AutoCloseable {
         } catch (IOException e) {
             screen.note("No browser could be opened (" + opener + " is missing). Open " + address + " yourself.");
         }
-    }
-
-    @Override
-    public void close() {
-        worker.ifPresent(page -> {
-            page.requestStop();
-            page.awaitExit();
-        });
     }
 }

@@ -71,7 +71,7 @@ public final class LocalRun {
         this.page = page;
         this.recorder = new RunRecorder(run, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
-        this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser);
+        this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser, screen::note);
         this.link = RunFolder.link(stack);
         this.sites = data.siteNames().stream()
                 .map(name -> new UnattendedSite(folder.state(), name))
@@ -90,7 +90,6 @@ public final class LocalRun {
         try (stop;
                 stack;
                 workers;
-                page;
                 baselines) {
             start();
             try (RunTail<RunEvent> events = RunTail.events(link, run, data.siteIds());

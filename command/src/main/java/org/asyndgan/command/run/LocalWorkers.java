@@ -1,22 +1,36 @@
 package org.asyndgan.command.run;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.setting.WorkerArguments;
 
 /** The workers of a local run, each on a {@link WorkerThread}. Not thread-safe. */
 final class LocalWorkers implements AutoCloseable {
 
+    /** Less than the minute for which a termination signal waits. */
+    private static final Duration TIME_TO_STOP = Duration.ofSeconds(50);
+
     private final WorkerCommands commands;
     private final Map<String, List<String>> byRole;
     private final Function<List<String>, WorkerArguments> parser;
     private final Map<String, WorkerThread> started = new LinkedHashMap<>();
+    private final List<WorkerThread> toStop = new ArrayList<>();
+    private final Consumer<String> notes;
 
-    LocalWorkers(WorkerCommands commands, LocalData data, Function<List<String>, WorkerArguments> parser) {
+    LocalWorkers(
+            WorkerCommands commands,
+            LocalData data,
+            Function<List<String>, WorkerArguments> parser,
+            Consumer<String> notes) {
+        this.notes = notes;
         this.commands = commands;
         this.byRole = commands.byRole(data);
         this.parser = parser;
@@ -31,13 +45,20 @@ final class LocalWorkers implements AutoCloseable {
         started.put(role, thread(role, byRole.get(role)));
     }
 
-    /** Starts the live page, which the caller stops. The run does not depend on it. */
+    /** Starts the live page. The run does not depend on it. */
     WorkerThread startLivePage(int port) {
         return thread("live", commands.of("live", List.of("--http-port=" + port)));
     }
 
     private WorkerThread thread(String role, List<String> command) {
-        return new WorkerThread(role, parser.apply(command), commands.folder().log(role));
+        WorkerArguments arguments = parser.apply(command);
+        String kind = role.replaceFirst("-.*", "");
+        var thread = new WorkerThread(
+                role,
+                stop -> Worker.runEmbedded(stop, kind, arguments),
+                commands.folder().log(role));
+        toStop.add(thread);
+        return thread;
     }
 
     boolean isDone() {
@@ -55,7 +76,6 @@ final class LocalWorkers implements AutoCloseable {
 
     @Override
     public void close() {
-        started.values().forEach(WorkerThread::requestStop);
-        started.values().forEach(WorkerThread::awaitExit);
+        WorkerThread.stopAll(toStop, TIME_TO_STOP, notes);
     }
 }

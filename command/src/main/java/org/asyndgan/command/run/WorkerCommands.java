@@ -51,7 +51,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
                 "--brokers=" + stack.broker().bootstrapServers(),
                 "--registry=" + stack.registry().url(),
                 "--state=" + folder.state(),
-                "--threads=1"));
+                "--threads=" + folder.threads().orElse(1)));
         command.addAll(flags);
         if (!subcommand.equals("live")) {
             command.add("--http-port=0");

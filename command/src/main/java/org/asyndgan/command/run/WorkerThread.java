@@ -3,13 +3,15 @@ package org.asyndgan.command.run;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.worker.StopSignal;
-import org.asyndgan.worker.Worker;
-import org.asyndgan.worker.setting.WorkerArguments;
 
 /**
  * A worker of a local run on a thread of this JVM, so that all workers share their loaded and compiled code. It has its own
@@ -17,23 +19,21 @@ import org.asyndgan.worker.setting.WorkerArguments;
  */
 final class WorkerThread {
 
-    private static final Duration TIME_TO_STOP = Duration.ofSeconds(50);
-
     private final StopSignal stop = new StopSignal();
     private final Thread thread;
     private final WorkerLog log;
     private volatile Optional<String> failure = Optional.of("It ended unexpectedly, perhaps because memory ran out.");
 
-    /** Starts the worker. Its role is its kind, such as {@code generator}, or {@code site-NAME}. */
-    WorkerThread(String role, WorkerArguments arguments, Path logFile) {
+    /** Starts the work, which returns an error message if it fails. */
+    WorkerThread(String role, Function<StopSignal, Optional<String>> work, Path logFile) {
         this.log = new WorkerLog(logFile, logFile.toFile().length());
-        this.thread = new Thread(() -> work(role.replaceFirst("-.*", ""), arguments), role);
+        this.thread = new Thread(() -> run(work), role);
         thread.start();
     }
 
-    private void work(String kind, WorkerArguments arguments) {
+    private void run(Function<StopSignal, Optional<String>> work) {
         LogFile.ofThisThread(log.path());
-        failure = Worker.runEmbedded(stop, kind, arguments);
+        failure = work.apply(stop);
     }
 
     boolean isAlive() {
@@ -49,8 +49,7 @@ final class WorkerThread {
         if (!isAlive() && failure.isPresent()) {
             throw new CodedException(
                     ErrorCode.WORKER_FAILED,
-                    "The " + thread.getName().replaceFirst("-", " ") + " failed: " + failure.get() + " Its log is "
-                            + log.path() + ".");
+                    "The " + name() + " failed: " + failure.get() + " Its log is " + log.path() + ".");
         }
     }
 
@@ -59,16 +58,25 @@ final class WorkerThread {
         return log.endpoint();
     }
 
-    /** The worker completes its current poll and saves its state first. */
-    void requestStop() {
-        stop.request("the local run ends");
+    /** Lets the workers complete their polls and save their state, and reports each one that exceeds the shared limit. */
+    static void stopAll(Collection<WorkerThread> workers, Duration limit, Consumer<String> notes) {
+        workers.forEach(worker -> worker.stop.request("the local run ends"));
+        long deadline = System.nanoTime() + limit.toNanos();
+        for (WorkerThread worker : workers) {
+            try {
+                TimeUnit.NANOSECONDS.timedJoin(worker.thread, deadline - System.nanoTime());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            if (worker.isAlive()) {
+                notes.accept("The " + worker.name() + " did not stop within " + limit.toSeconds()
+                        + " s and is abandoned; --resume repeats any work that it has not saved. Its log is "
+                        + worker.log.path() + ".");
+            }
+        }
     }
 
-    void awaitExit() {
-        try {
-            thread.join(TIME_TO_STOP.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private String name() {
+        return thread.getName().replaceFirst("-", " ");
     }
 }

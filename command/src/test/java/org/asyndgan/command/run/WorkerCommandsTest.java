@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.command.Asyndgan;
+import org.asyndgan.command.plan.ComputeThreads;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
@@ -22,6 +23,7 @@ class WorkerCommandsTest {
         folder.keep(
                 RunSettings.DEFAULT.with("name", "first"),
                 new LocalSettings("../samples/nuclei", List.of(), true, Map.of(LocalSettings.EPSILON, "8")));
+        ComputeThreads.settle(folder, 0, 16, 4, note -> {});
         Map<String, List<String>> commands;
         try (LocalStack stack = LocalStack.prepare(folder.path())) {
             commands = new WorkerCommands(stack, folder).byRole(LocalData.of(folder));
@@ -34,6 +36,7 @@ class WorkerCommandsTest {
         assertThat(commands.get("site-tissue"))
                 .contains(epsilon, "--privacy-ledger=" + runs.resolve("ledgers/tissue"))
                 .doesNotContain(runFile);
+        assertThat(commands.values()).allMatch(command -> command.contains("--threads=4"));
         commands.values().forEach(command -> Asyndgan.commandLine().parseArgs(command.toArray(String[]::new)));
     }
 }

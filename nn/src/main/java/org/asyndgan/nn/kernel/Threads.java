@@ -3,11 +3,11 @@ package org.asyndgan.nn.kernel;
 /** The process-wide number of compute threads. */
 public final class Threads {
 
-    private static volatile int count = initialCount();
+    private static volatile int count = available();
 
     private Threads() {}
 
-    /** Returns the number of threads. Defaults to OMP_NUM_THREADS if set, otherwise the processor count. */
+    /** Returns the number of threads. Defaults to {@link #available}. */
     public static int count() {
         return count;
     }
@@ -25,7 +25,8 @@ public final class Threads {
         return count + (count == 1 ? " thread" : " threads");
     }
 
-    private static int initialCount() {
+    /** Returns OMP_NUM_THREADS if it is set, otherwise the processor count. */
+    public static int available() {
         String asked = System.getenv("OMP_NUM_THREADS");
         if (asked != null && asked.matches("[1-9][0-9]{0,3}")) {
             return Integer.parseInt(asked);
