@@ -1,10 +1,10 @@
-// What all scripts that look at a page share: a browser that keeps the errors of its consoles, turns with the test, axe.
+// Shared by the page tests: a browser that records console errors, synchronisation with the Java test, and axe.
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import readline from 'node:readline';
 import { chromium } from 'playwright-core';
 
-/** What a console says of a server that is away, which a test wants. */
+/** Console errors that are expected while a test stops the server. */
 const away = /Failed to load resource|ERR_CONNECTION_REFUSED|ERR_CONNECTION_RESET|ERR_INCOMPLETE|ERR_EMPTY/;
 
 export class Browser {
@@ -40,7 +40,7 @@ export class Browser {
     return page;
   }
 
-  /** The widths that pictures have by themselves, once they are loaded. */
+  /** The natural widths of the loaded images. */
   async widths(page, selector) {
     const all = await page.evaluate((wanted) => Promise.all([...document.querySelectorAll(wanted)].map((image) => {
       image.loading = 'eager';
@@ -63,7 +63,7 @@ export class Browser {
     assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' ')}`), []);
   }
 
-  /** No part of a page may be wider than a phone, but what scrolls by itself. */
+  /** Only scrollable elements may be wider than a phone. */
   async checkWidth(page) {
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     const wide = await page.evaluate(() => [...document.querySelectorAll('main *')]
@@ -72,7 +72,7 @@ export class Browser {
     assert.ok(overflow <= 0, `the page is ${overflow} px wider than a phone: ${wide}`);
   }
 
-  /** Runs a script to its end; its failure is the process's. */
+  /** Runs a script, and fails the process if it fails. */
   async run(script) {
     let code = 0;
     try {

@@ -15,7 +15,7 @@ class AtomicFileTest {
     private Path root;
 
     @Test
-    void makesFoldersAndReplacesWhatTheFileHeld() throws IOException {
+    void createsFoldersAndReplacesTheContent() throws IOException {
         Path target = root.resolve("a/b/file");
         AtomicFile.write(target, file -> Files.writeString(file, "before"));
 

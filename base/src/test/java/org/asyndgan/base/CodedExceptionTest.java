@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CodedExceptionTest {
 
     @Test
-    void endsItsMessageInItsCode() {
+    void appendsItsCodeToTheMessage() {
         assertThat(new Storm("The harbour is closed. Wait.", null))
                 .hasMessage("The harbour is closed. Wait. (ADG-500)")
                 .extracting(CodedException::code)
@@ -26,13 +26,13 @@ class CodedExceptionTest {
     }
 
     @Test
-    void isNotFoundInWhatOnlyNamesACode() {
+    void isNotFoundInAMessageThatOnlyMentionsACode() {
         assertThat(CodedException.in(new IOException("Quoted: Waves. (ADG-500)")))
                 .isEmpty();
     }
 
     @Test
-    void isLookedForOnceInCausesThatGoInACircle() {
+    void searchTerminatesOnCyclicCauses() {
         IOException first = new IOException("first");
         IOException second = new IOException("second", first);
         first.initCause(second);

@@ -16,7 +16,7 @@ class FileErrorsTest {
     Path folder;
 
     @Test
-    void tellsWhatTheFileSystemSaysWithoutClassesAndPaths() throws IOException {
+    void reportsTheReasonWithoutClassNamesOrPaths() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
 
         assertThat(reason(() -> Files.readString(folder.resolve("gone")))).isEqualTo("No such file or folder");
@@ -28,14 +28,14 @@ class FileErrorsTest {
     }
 
     @Test
-    void tellsTheInnermostFailure() {
+    void reportsTheInnermostFailure() {
         assertThat(FileErrors.reason(new UncheckedIOException(
                         "cannot be written", new IOException("wrapped", new IOException("Read-only file system")))))
                 .isEqualTo("Read-only file system");
     }
 
     @Test
-    void tellsTheClassWhereNothingElseIsSaid() {
+    void fallsBackToTheClassName() {
         assertThat(FileErrors.reason(new IOException())).isEqualTo("IOException");
     }
 

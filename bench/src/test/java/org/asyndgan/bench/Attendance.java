@@ -17,7 +17,7 @@ import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.transport.link.RunTail;
 
-/** Watches the workers from outside as a person would: by events, logs and HTTP. */
+/** Observes the workers from outside, through events, logs and HTTP. */
 final class Attendance implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -37,7 +37,7 @@ final class Attendance implements AutoCloseable {
         return step;
     }
 
-    /** Waits until the run has come so far. */
+    /** Waits until the run reaches a step. */
     void untilStep(long step) {
         until("step " + step, () -> step() >= step);
     }
@@ -52,7 +52,7 @@ final class Attendance implements AutoCloseable {
         }
     }
 
-    /** Takes in the events that have come. */
+    /** Reads new events. */
     void look() {
         events.poll().stream().filter(event -> event.type().equals("stepped")).forEach(event -> step = event.step());
     }
@@ -65,12 +65,12 @@ final class Attendance implements AutoCloseable {
         }
     }
 
-    /** How often a worker's log says something. */
+    /** Counts the occurrences of a text in a worker's log. */
     int count(String role, String what) {
         return log(role).split(java.util.regex.Pattern.quote(what), -1).length - 1;
     }
 
-    /** What a worker answers at a path; its status first. */
+    /** Returns a worker's HTTP status and response for a path. */
     String get(String role, String path) {
         URI at = workers.endpoint(role).orElseThrow().resolve(path);
         try {

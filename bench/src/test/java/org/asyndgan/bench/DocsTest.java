@@ -26,13 +26,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Pages name nothing that is gone: files, sections, types, commands, flags. */
+/** Checks that the files, sections, types, commands and flags in the documentation exist. */
 class DocsTest {
 
-    /** Types of others that pages name. */
+    /** Third-party types in the documentation. */
     private static final Set<String> FOREIGN_TYPES = Set.of("StandardAuthorizer", "JsonEncoder");
 
-    /** Flags of others that pages name: those of Docker, Kafka and gdcmconv. */
+    /** Third-party flags in the documentation: Docker, Kafka and gdcmconv. */
     private static final Set<String> FOREIGN_FLAGS = Set.of("--build", "--cluster-id", "--entity-type", "--raw");
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
@@ -86,7 +86,7 @@ class DocsTest {
         return Files.exists(file) && (hash < 0 || sections(file).contains(target.substring(hash + 1)));
     }
 
-    /** As GitHub names them. */
+    /** Returns the anchors as GitHub generates them. */
     private static Set<String> sections(Path page) {
         return all(HEADING, CODE_BLOCK.matcher(read(page)).replaceAll("")).stream()
                 .map(heading -> heading.group(1)
@@ -141,7 +141,7 @@ class DocsTest {
         assertThat(wrong).isEmpty();
     }
 
-    /** The command that is called, or the innermost of those that its first words name. */
+    /** Resolves a command line to its innermost subcommand. */
     private Optional<CommandLine> command(String name, String rest) {
         Optional<CommandLine> command = name.equals("bench")
                 ? Optional.of(bench)
@@ -172,7 +172,7 @@ class DocsTest {
     }
 
     @Test
-    void findsWhatItLooksFor() {
+    void thePatternsFindMatches() {
         assertThat(pages()).hasSizeGreaterThan(10);
         assertThat(TYPES).containsKeys("GeneratorLoop", "SiteGradient");
         assertThat(command("soak", " --kills 5")).isPresent();

@@ -30,7 +30,7 @@ class FourProcessesIT {
     Path root;
 
     @Test
-    void trainStopGoOnReleaseAndScore() throws IOException {
+    void trainsStopsResumesPublishesAndScores() throws IOException {
         TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS, Map.of()).with("segmentation.steps", 10);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);

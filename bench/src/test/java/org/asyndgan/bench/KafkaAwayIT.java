@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Broker and registry go away in the middle of a run and come back on the same address. */
+/** The broker and registry stop during a run and restart on the same address. */
 @Tag("long")
 class KafkaAwayIT {
 
@@ -25,7 +25,7 @@ class KafkaAwayIT {
     Path root;
 
     @Test
-    void workersWaitSaySoOnceAndGoOn() {
+    void workersLogTheOutageOnceAndRecover() {
         TinyRun run = TinyRun.of(
                 root, "away", FoldMode.SYNC, STEPS, Map.of("asyndgan.link.kafka.delivery.timeout.ms", "16000"));
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));

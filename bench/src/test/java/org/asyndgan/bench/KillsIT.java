@@ -34,7 +34,7 @@ class KillsIT {
     Path root;
 
     @Test
-    void nothingIsLostNothingIsFoldedTwiceAndTheWeightsAreTheUndisturbedOnes() throws IOException {
+    void everyGradientIsFoldedOnceAndTheWeightsMatchAnUninterruptedRun() throws IOException {
         TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS, Map.of());
         try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
             TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());

@@ -44,7 +44,7 @@ final class NetworkNamespace implements AutoCloseable {
         }
     }
 
-    /** Joins the two by a cable of their own, 10.77.N.0/24, and makes this one the other's gateway to 10.77.0.0/24. */
+    /** Connects the two through 10.77.N.0/24, and makes this one the other's gateway to 10.77.0.0/24. */
     void connect(NetworkNamespace other, int n) throws Exception {
         ip("link add site" + n + " type veth peer name eth0 netns " + other.holder.pid());
         ip("address add 10.77." + n + ".1/24 dev site" + n);

@@ -53,7 +53,7 @@ class PrivateSiteIT {
             }
         }
 
-        // What the kill left of a block of 16 stays charged.
+        // The unused steps of the reserved block of 16 stay charged.
         Path ledger = run.runs().resolve("ledgers/east");
         LedgerState book = LedgerState.read(ledger);
         long charged =

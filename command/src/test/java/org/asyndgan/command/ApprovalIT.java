@@ -64,7 +64,7 @@ class ApprovalIT {
     Path folder;
 
     @Test
-    void aRunWaitsForApprovalGoesOnWithoutADeclinedSiteAndTrainsWithAnApprovedOne() throws IOException {
+    void aRunWaitsForApprovalContinuesWithoutADeclinedSiteAndTrainsWithAnApprovedOne() throws IOException {
         try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
             link = LinkSettings.plain(
                     stack.broker().bootstrapServers(), stack.registry().url());

@@ -11,14 +11,14 @@ import picocli.CommandLine;
 class AsyndganTest {
 
     @Test
-    void looksAtTheNamedCommandAlone() {
+    void loadsOnlyTheNamedCommand() {
         CommandLine tree = Asyndgan.commandLine("demo", "--steps", "20");
 
         assertThat(tree.getSubcommands()).containsOnlyKeys("demo");
     }
 
     @Test
-    void tellsTheNamedCommandAsTheWholeTreeDoes() {
+    void theNamedCommandHasTheSameHelpAsInTheFullTree() {
         for (String name : List.of("generator", "privacy")) {
             assertThat(usage(Asyndgan.commandLine(name), name))
                     .contains("Usage: asyndgan " + name)
@@ -27,7 +27,7 @@ class AsyndganTest {
     }
 
     @Test
-    void looksAtAllWhereNoneIsNamed() {
+    void loadsAllCommandsIfNoneIsNamed() {
         assertThat(Asyndgan.commandLine("--help").getSubcommands())
                 .containsKeys("demo", "train", "privacy")
                 .hasSameSizeAs(Asyndgan.commandLine().getSubcommands());

@@ -38,7 +38,7 @@ class DatasetCommandIT {
     private Path folder;
 
     @Test
-    void writesWhatTheGeneratorHasReleasedAndThenLeavesItAlone() throws Exception {
+    void exportsThePublishedDataSetAndDoesNotOverwriteIt() throws Exception {
         Path out = folder.resolve("synthetic");
         try (LocalStack stack = LocalStack.open(Files.createDirectory(folder.resolve("stack")))) {
             String brokers = "--brokers=" + stack.broker().bootstrapServers();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person reads of a run in which a record was refused, once the run is over and its broker is stopped. */
+/** Lists the dead letters of a finished run whose broker has stopped. */
 @Tag("long")
 class DeadLettersCommandIT {
 
@@ -53,7 +53,7 @@ class DeadLettersCommandIT {
     }
 
     @Test
-    void isATableOfWhatWasRefusedAndWhy() {
+    void listsRejectedRecordsWithReasons() {
         Told table = told("dead-letters", "tiny", "--runs=" + runs);
 
         assertThat(table.exitCode()).isZero();
@@ -71,7 +71,7 @@ class DeadLettersCommandIT {
     }
 
     @Test
-    void saysWhichRunIsNotThere() {
+    void reportsAnUnknownRun() {
         assertThat(told("dead-letters", "other", "--runs=" + runs).error())
                 .startsWith("There is no run other in " + runs + ": no file ")
                 .endsWith("(ADG-322)");

@@ -52,7 +52,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void saysThatThereIsNoSnapshotYet() {
+    void reportsThatThereIsNoSnapshotYet() {
         int status = export(
                 "--state", folder.toString(), "--out", folder.resolve("x").toString());
 
@@ -62,7 +62,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void replacesNothingUnasked() throws IOException {
+    void doesNotOverwriteByDefault() throws IOException {
         Path file = Files.writeString(folder.resolve("network.safetensors"), "trained");
         Path there = Files.writeString(folder.resolve("x"), "years of work");
 
@@ -77,7 +77,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void refusesTheAverageOfWhatKeepsNone() throws IOException {
+    void refusesToExportAMissingMovingAverage() throws IOException {
         String out = folder.resolve("x").toString();
         saveSite();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person does with a local run: resume it, export its weights, begin another with them, replay that. */
+/** Resumes a local run, exports its weights, starts another run from them and replays it. */
 @Tag("long")
 class LocalRunIT {
 
@@ -41,7 +41,7 @@ class LocalRunIT {
     }
 
     @Test
-    void aRunInterruptedAmongItsUNetsGoesOnWithItsOwnImagesAndSettings() throws IOException {
+    void aRunInterruptedAmongItsUNetsContinuesWithItsOwnImagesAndSettings() throws IOException {
         JsonNode before = report();
         var scoredAt = Files.getLastModifiedTime(score("real-all"));
         Files.delete(first.report());

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What an operator reads of a metric, sees of it on a dashboard or is woken by exists in the program. */
+/** Checks that the metrics in the documentation, dashboards and alerts exist. */
 class MetricsPageTest {
 
     private static final Pattern METER = Pattern.compile(

@@ -133,7 +133,7 @@ class OwnCasesTest {
     }
 
     @Test
-    void saysThatAFolderNeedsNoImport() throws IOException {
+    void reportsThatAFolderNeedsNoImport() throws IOException {
         assertThat(importFrom(picture("mercy", "a", 8, 8))).contains("ADG-634", "no import");
     }
 

@@ -52,7 +52,7 @@ class PredictionTest {
     private static final int MARGIN = 3;
     private static final List<Integer> MM = List.of(1, 1, 3);
 
-    /** The square of every image that is predicted: from here, so many pixels. */
+    /** The offset and size in pixels of the square in every input image. */
     private static final int FROM = 9;
 
     private static final int LENGTH = 14;
@@ -65,14 +65,14 @@ class PredictionTest {
     private Path weights;
 
     @BeforeEach
-    void makesPlaces() throws IOException {
+    void setUp() throws IOException {
         images = Files.createDirectories(folder.resolve("images"));
         out = folder.resolve("masks");
         weights = folder.resolve("network.safetensors");
     }
 
     @Test
-    void writesAMaskOfTheSizeAndNameOfEveryImageHoweverMuchLargerThanTheNetworkItIs() throws IOException {
+    void writesAMaskWithEachImagesNameAndSizeEvenForLargeImages() throws IOException {
         learn(1, Fit.CROP, 0, 0, 77);
         save(square(SIDE * 3 - 5, SIDE * 2 + 3, false), "wide.png");
         save(square(SIDE * 2, SIDE * 4, false), "tall.TIF");
@@ -86,7 +86,7 @@ class PredictionTest {
     }
 
     @Test
-    void scalesImagesAsTheNetworksWereAndTheMasksBack() throws IOException {
+    void scalesImagesAsInTrainingAndScalesMasksBack() throws IOException {
         learn(1, Fit.RESIZE, 0, 0, 1);
         save(square(SIDE * 3, SIDE * 2, false), "one.jpg");
 
@@ -97,7 +97,7 @@ class PredictionTest {
     }
 
     @Test
-    void showsANetworkOfColoursGreyImagesToo() throws IOException {
+    void aColourNetworkAcceptsGreyImages() throws IOException {
         learn(3, Fit.CROP, 0, 0, 300);
         save(square(SIDE * 2, SIDE * 2, true), "colour.png");
         save(square(SIDE * 2, SIDE * 2, false), "grey.png");
@@ -149,7 +149,7 @@ class PredictionTest {
     }
 
     @Test
-    void replacesNoMaskUnasked() throws IOException {
+    void doesNotOverwriteMasksByDefault() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE * 2, SIDE * 2, false), "one.png");
         Files.createDirectories(out);
@@ -163,7 +163,7 @@ class PredictionTest {
     }
 
     @Test
-    void leavesNoMaskWhereOneImageIsBroken() throws IOException {
+    void leavesNoMaskIfOneImageIsBroken() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE * 2, SIDE * 2, false), "a.png");
         Files.writeString(images.resolve("b.png"), "no picture");
@@ -176,7 +176,7 @@ class PredictionTest {
     }
 
     @Test
-    void saysWhyMasksCannotBeWritten() throws IOException {
+    void explainsWhyMasksCannotBeWritten() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE * 2, SIDE * 2, false), "one.png");
         Files.writeString(out, "a file where the folder should be");
@@ -339,7 +339,7 @@ class PredictionTest {
     }
 
     @Test
-    void refusesAFolderThatIsNotThereOrHoldsNoImage() throws IOException {
+    void refusesAFolderThatIsMissingOrHoldsNoImage() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
 
         assertThat(predict().error()).contains(images.toString(), "PNG", "NIfTI", "DICOM", "ADG-627");
@@ -392,7 +392,7 @@ class PredictionTest {
     }
 
     @Test
-    void refusesWeightsThatAreNotThere() throws IOException {
+    void refusesWeightsThatAreMissing() throws IOException {
         save(square(SIDE, SIDE, false), "one.png");
 
         assertThat(predict().error()).contains(weights.toString(), "No such file", "ADG-626");

@@ -66,7 +66,7 @@ class PrivacyAuditIT {
         return new ObjectMapper().readTree(run.resolve("audit.json").toFile());
     }
 
-    /** Area under an attack's curve, or the share that it got right. */
+    /** An attack's AUC or accuracy. */
     private static double number(JsonNode numbers, String site, String attack) {
         for (JsonNode curve : numbers.path(site).path("membership")) {
             if (curve.path("name").asText().equals(attack)) {
@@ -93,7 +93,7 @@ class PrivacyAuditIT {
         return all.stream().sorted().toList();
     }
 
-    /** Of the six pairs of each site the last; two are what an audit needs at the least. */
+    /** Holds out the last of each site's six cases; an audit needs at least two. */
     private static void markHeldOut(Path data, int pairs) throws IOException {
         StringBuilder manifest = new StringBuilder("file,site,split\n");
         for (String site : new String[] {"mercy", "north"}) {

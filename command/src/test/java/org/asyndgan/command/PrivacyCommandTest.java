@@ -87,7 +87,7 @@ class PrivacyCommandTest {
     }
 
     @Test
-    void saysThatThereIsNoLedger(@TempDir Path folder) {
+    void reportsThatThereIsNoLedger(@TempDir Path folder) {
         assertThat(run("ledger", folder.toString())).isEqualTo(2);
         assertThat(err.toString()).startsWith("There is no ledger in " + folder + ".");
     }

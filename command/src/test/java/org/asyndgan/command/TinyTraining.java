@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
-/** Two sites of small images, and {@code asyndgan train} on them with as few steps and maps as show anything. */
+/** Runs {@code asyndgan train} on two sites of small images, with minimal steps and feature maps. */
 record TinyTraining(Path folder) {
 
     static final int SIDE = 32;
@@ -49,7 +49,7 @@ record TinyTraining(Path folder) {
         return folder.resolve("runs");
     }
 
-    /** Fails with what the command said if it does not come to its end. */
+    /** Trains, and fails with the command's output if it does not succeed. */
     void train(String run, String... more) {
         String[] arguments = {
             "train",
@@ -77,7 +77,7 @@ record TinyTraining(Path folder) {
                 .isZero();
     }
 
-    /** Runs a command that must not do its work. @return what it said */
+    /** Runs a command that must fail, and returns its output. */
     static String refused(String... arguments) {
         StringWriter said = new StringWriter();
         assertThat(execute(said, arguments))

@@ -11,14 +11,14 @@ import org.asyndgan.command.report.NnUNetIntegrity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code train} with the networks and the image size that a newcomer gets, in steps as few as can be. */
+/** Runs {@code train} for a few steps with the default networks and image size. */
 class TrainDefaultsIT {
 
     @TempDir
     Path folder;
 
     @Test
-    void fitIntoTheMemoryThatWorkersGetAndEndWithADataSet() throws Exception {
+    void defaultsFitTheWorkersMemoryAndProduceADataSet() throws Exception {
         TinyTraining.in(folder);
 
         TinyTraining.succeed(

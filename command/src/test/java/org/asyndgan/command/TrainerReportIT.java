@@ -25,7 +25,7 @@ class TrainerReportIT {
     Path folder;
 
     @Test
-    void saysWhatTheImagesAreWorthBesideItsOwnAlsoAfterARestart() throws IOException {
+    void comparesSyntheticWithOwnImagesAlsoAfterARestart() throws IOException {
         TinyTraining tiny = TinyTraining.in(folder);
         tiny.train("first", "--no-baselines", "--no-live");
         Path exported = folder.resolve("generator.safetensors");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What a person reads who gives the command something wrong. */
+/** Error messages for invalid input. */
 class WrongInputTest {
 
     @TempDir
@@ -25,7 +25,7 @@ class WrongInputTest {
     private Path data;
 
     @BeforeEach
-    void writesASoundDataSet() throws IOException {
+    void writeValidDataSet() throws IOException {
         data = folder.resolve("data");
         for (String site : List.of("mercy", "north")) {
             for (int pair = 0; pair < 6; pair++) {
@@ -77,7 +77,7 @@ class WrongInputTest {
     }
 
     @Test
-    void aFileThatIsNoImage() throws IOException {
+    void aFileThatIsNotAnImage() throws IOException {
         Files.writeString(data.resolve("mercy/images/1.png"), "not a picture");
 
         Told told = train(data);
@@ -101,7 +101,7 @@ class WrongInputTest {
     }
 
     @Test
-    void initialWeightsThatAreNotThere() {
+    void initialWeightsThatAreMissing() {
         Path file = folder.resolve("generator.safetensors");
 
         Told told = run(
@@ -122,7 +122,7 @@ class WrongInputTest {
     }
 
     @Test
-    void aFlagThatThereIsNot() {
+    void anUnknownFlag() {
         Told told = run("train", "--date=" + data, "--run=first");
 
         assertThat(told.exitCode()).isEqualTo(2);
@@ -144,29 +144,29 @@ class WrongInputTest {
     }
 
     @Test
-    void settingsOfARunThatBringsItsOwn() {
+    void settingsForARunThatAlreadyHasThem() {
         assertReported(run("replay", "first", "--brokers=127.0.0.1:1"), 2, "Run first", "--from-snapshot");
         assertReported(run("dead-letters", "first", "--brokers=127.0.0.1:1"), 2, "RUN", "--kit");
     }
 
     @Test
-    void aFolderForMasksWithoutImagesToFindThemIn() {
+    void aMaskFolderWithoutInputImages() {
         assertReported(run("segment", "--out=" + folder), 2, "--out", "--predict");
     }
 
     @Test
-    void aLivePageThatIsLeftOutAndOpened() {
+    void openingADisabledLivePage() {
         assertReported(train(data, "--no-live", "--open"), 1, "--open", "--no-live");
         assertReported(train(data, "--live-port=70000"), 1, "--live-port 70000", "65535");
     }
 
     @Test
-    void aSettingThatHoldsForOneOfTheNetworksThatAreCompared() {
+    void aSettingForOnlyOneOfTheComparedNetworks() {
         assertReported(train(data, "--set=asyndgan.segmenter.own-cases=true"), 1, "own-cases", "--no-baselines");
     }
 
     @Test
-    void aSiteWithTheNameOfAllSites() throws IOException {
+    void aSiteNamedAll() throws IOException {
         Files.move(data.resolve("north"), data.resolve("all"));
 
         assertReported(train(data), 1, "Site all", "--no-baselines", "ADG-218");

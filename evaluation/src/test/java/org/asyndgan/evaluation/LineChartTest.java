@@ -13,14 +13,14 @@ class LineChartTest {
             IntStream.rangeClosed(1, 1000).mapToObj(i -> (double) i).toList();
 
     @Test
-    void drawsAnSvgWithItsTitleAsLabel() {
+    void rendersAnSvgWithItsTitleAsLabel() {
         String figure = LineChart.figure("Losses", "step", List.of(Curve.bySteps("D", List.of(1.0, 0.5))));
 
         assertThat(figure).contains("aria-label=\"Losses\"><svg").doesNotContain("<?xml");
     }
 
     @Test
-    void saysThatThereIsNothingToDraw() {
+    void reportsAnEmptyChart() {
         Curve empty = new Curve("D", List.of(), List.of());
 
         assertThat(LineChart.figure("a < b", "step", List.of())).contains("a &lt; b: no data");
@@ -28,7 +28,7 @@ class LineChartTest {
     }
 
     @Test
-    void smoothsToMeansOfEqualShares() {
+    void smoothsByAveragingEqualBuckets() {
         Curve smoothed = Curve.bySteps("D", COUNT);
 
         assertThat(smoothed.y()).hasSize(120).isSorted().isEqualTo(smoothed.x());

@@ -21,7 +21,7 @@ class UtilityTest {
             uNet("asyndgan+real-st-mary", 0.6, 0.88)));
 
     @Test
-    void saysThatOwnImagesWinOnOwnPatientsAlthoughTheyLoseOnAll() {
+    void reportsThatOwnImagesWinOnOwnPatientsAlthoughTheyLoseOnAll() {
         assertThat(utility.verdict())
                 .containsSubsequence(
                         "Dice 0.70 (0.70 to 0.70) on 10 held-out patients",
@@ -34,7 +34,7 @@ class UtilityTest {
     }
 
     @Test
-    void saysThatFedAvgTrainsMoreOnlyIfItIsShown() {
+    void reportsThatFedAvgTrainsMoreOnlyIfItIsShown() {
         assertThat(List.of(utility.markdown(), utility.html())).allMatch(text -> text.contains("N times"));
         assertThat(Utility.of(List.of(uNet("asyndgan", 1, 1))).markdown()).doesNotContain("fedavg");
     }

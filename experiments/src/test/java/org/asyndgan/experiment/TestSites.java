@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.imageio.ImageIO;
 
-/** Folders of little images: a bright square on dark ground. */
+/** Folders of small images: a bright square on a dark background. */
 public final class TestSites {
 
     public static final int SIDE = 16;

@@ -84,9 +84,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a site's start-up kit allows and what it does not, tried at a real broker and a real registry.
+ * Tests the permissions of a site's kit against a real broker and registry.
  *
- * <p>Site mercy is the curious one here, and the name of the other site begins with its own.
+ * <p>Site mercy is the attacker, and its name is a prefix of the other site's.
  */
 class LeastPrivilegeIT {
 
@@ -162,7 +162,7 @@ class LeastPrivilegeIT {
     }
 
     @Test
-    void keepsEveryKeyForItsOwnerAlone() throws IOException {
+    void everyKeyIsOwnerOnly() throws IOException {
         try (var files = Files.walk(federation.kit("mercy").getParent().getParent())) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -248,7 +248,7 @@ class LeastPrivilegeIT {
         }
     }
 
-    /** The controller answers a moment before the broker has heard. */
+    /** The controller responds before the change reaches the broker. */
     private static void awaitRights(Admin admin, AclBindingFilter filter, int count) throws Exception {
         while (admin.describeAcls(filter).values().get().size() != count) {
             Thread.sleep(50);
@@ -266,7 +266,7 @@ class LeastPrivilegeIT {
                 .map(SiteId::new)
                 .toList();
 
-        // Whoever was shut out meanwhile stays named: the journal speaks of it.
+        // Revoked sites stay listed, because the journal refers to them.
         assertThat(named).containsExactlyInAnyOrder(MERCY, OTHER, CHARITE, late);
         RunAdmin.open(link("generator"), RUN, named);
         try (SiteLink site = new SiteLink(link("lariboisiere"), RUN, late)) {
@@ -294,7 +294,7 @@ class LeastPrivilegeIT {
         }
 
         @Test
-        void readWhatTheGeneratorKeepsOrReleases() {
+        void readTheGeneratorsTopics() {
             CENTRAL.stream()
                     .filter(topic -> topic.kind() != TopicKind.RUNS)
                     .forEach(LeastPrivilegeIT::assertRefusedToRead);
@@ -307,7 +307,7 @@ class LeastPrivilegeIT {
             }
         }
 
-        /** Its announcement, events and dead letters too: nobody leaves, errs or tells in another's name. */
+        /** Includes manifests, events and dead letters, so that no site can impersonate another. */
         @Test
         void writeAnotherSitesTopics() {
             assertThat(TOPICS.ofSite(OTHER)).contains(TOPICS.sites(OTHER), TOPICS.events(OTHER), TOPICS.dead(OTHER));
@@ -330,7 +330,7 @@ class LeastPrivilegeIT {
         }
 
         @Test
-        void makeChangeEmptyOrDeleteTopics() {
+        void createAlterTruncateOrDeleteTopics() {
             try (Admin admin = Admin.create(client("mercy"))) {
                 var own = new ConfigResource(
                         ConfigResource.Type.TOPIC, TOPICS.gradients(MERCY).name());
@@ -420,7 +420,7 @@ class LeastPrivilegeIT {
         }
 
         @Test
-        void comeWithoutACertificateOrWithAnotherSitesName() {
+        void connectWithoutACertificateOrAsAnotherSite() {
             Map<String, Object> noCertificate = client("mercy");
             noCertificate.keySet().removeIf(name -> name.startsWith("ssl.key"));
             assertNotAuthenticated(SslAuthenticationException.class, noCertificate);
@@ -437,7 +437,7 @@ class LeastPrivilegeIT {
         }
 
         @Test
-        void comeWithACertificateThatItMadeItself() throws IOException {
+        void connectWithASelfSignedCertificate() throws IOException {
             Path forged = folder.resolve("forged");
             Files.createDirectories(forged);
             Authority other =

@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Debian's Chromium, driven by playwright-core in Node.
  *
- * <p>What is checked in the browser stands in src/test/node; where a test has something to do in between, the script prints a
- * line and waits for one. Screenshots lie in target/screenshots; with {@code -Dorg.asyndgan.screenshots=docs} those that the
- * documentation shows are written there.
+ * <p>The browser's assertions are in src/test/node. To hand control to the test, a script prints a line and waits for a
+ * reply. Screenshots go to target/screenshots; {@code -Dorg.asyndgan.screenshots=docs} updates those in the
+ * documentation.
  */
 final class Browser {
 
@@ -60,7 +60,7 @@ final class Browser {
         assumeTrue(problem == null, problem);
     }
 
-    /** Below the ports that outgoing connections are given: nobody takes it while a server is away. */
+    /** Returns a port below the ephemeral range, so that it stays free while a server restarts. */
     static int lastingPort() throws IOException {
         int port = 20_000 + (int) (ProcessHandle.current().pid() % 10_000);
         while (!isFree(port)) {

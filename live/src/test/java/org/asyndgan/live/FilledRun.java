@@ -18,7 +18,7 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.live.view.RunView;
 
-/** Fills a view as a run would that has gone some way: made-up numbers, the same every time. */
+/** Fills a view with deterministic data of a run in progress. */
 final class FilledRun {
 
     private static final int SIZE = 64;

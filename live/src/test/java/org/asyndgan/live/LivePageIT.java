@@ -22,11 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The page in a real browser, Debian's Chromium, driven by playwright-core.
- *
- * <p>What is checked in the browser stands in src/test/node/page.mjs.
- */
+/** Tests the page in Chromium. The assertions are in src/test/node/page.mjs. */
 @Tag("long")
 class LivePageIT {
 
@@ -45,7 +41,7 @@ class LivePageIT {
     }
 
     @Test
-    void showsARunOfFourSitesOneOfWhichLeavesAndLosesNothingWhenCutOff() throws Exception {
+    void showsFourSitesOneLeavingAndSurvivesADisconnect() throws Exception {
         List<String> sites = List.of("charite", "lariboisiere", "mercy", "st-mary");
         EmbeddedServer server = serve(Browser.lastingPort());
         FilledRun run = run(server, sites, 1000);
@@ -69,7 +65,7 @@ class LivePageIT {
         close();
         script.say("done");
         script.await("ready to be connected");
-        // A server that is closed lets go of its port a moment later.
+        // A closed server frees its port after a short delay.
         await().atMost(Duration.ofMinutes(1)).until(() -> Browser.isFree(port));
         EmbeddedServer again = serve(port);
         FilledRun second = run(again, sites, 1000);

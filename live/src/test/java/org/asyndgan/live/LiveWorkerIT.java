@@ -94,7 +94,7 @@ class LiveWorkerIT {
         }
     }
 
-    /** One step of a run, as its workers tell it. */
+    /** Publishes the workers' records for one step. */
     private static void tell(LinkSettings link) {
         Instant now = Instant.now();
         try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY));

@@ -158,7 +158,7 @@ class SitePageIT {
         });
     }
 
-    /** As many polls as would have brought an answer several times over. */
+    /** Enough polls for several answers. */
     private void idle(GeneratorLink generator) {
         for (int i = 0; i < 100; i++) {
             generator.poll(this::see);
@@ -184,7 +184,7 @@ class SitePageIT {
                         FloatTensor.of(pixels, 2, 1, SIDE, SIDE))));
     }
 
-    /** No record of any topic holds a line of a real image, or a picture of the page; only what was agreed is there. */
+    /** Checks that the topics hold only approved content: no row of a real image and no picture from the page. */
     private static void checkTheWire(LocalStack stack, LinkSettings link) throws Exception {
         List<byte[]> lines = linesOfRealImages();
         Map<String, Integer> records = new TreeMap<>();
@@ -220,7 +220,7 @@ class SitePageIT {
             byte[] pixels = EightBit.encode(dataset.sample(i, 0).image());
             for (int row = 0; row < SIDE; row += 8) {
                 byte[] line = java.util.Arrays.copyOfRange(pixels, row * SIDE, row * SIDE + SIDE / 2);
-                // A dark line is like any other.
+                // Dark rows are not distinctive.
                 if (new java.util.TreeSet<>(java.util.stream.IntStream.range(0, line.length)
                                         .mapToObj(p -> line[p])
                                         .toList())

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written is read here again as TensorBoard's loader reads it, by the published format alone. */
+/** Parses the output like TensorBoard's loader, using only the published format. */
 class TensorBoardFileTest {
 
     @TempDir

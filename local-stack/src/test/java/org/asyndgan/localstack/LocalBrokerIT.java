@@ -54,7 +54,7 @@ class LocalBrokerIT {
     }
 
     @Test
-    void endsNoProcessWhenKafkaGivesUpButSaysSo() {
+    void reportsAFatalKafkaErrorWithoutExiting() {
         try (var broker = started(folder)) {
             broker.requireHealthy();
 
@@ -83,7 +83,7 @@ class LocalBrokerIT {
     }
 
     @Test
-    void saysThatItsPortIsTaken() throws Exception {
+    void reportsThatItsPortIsTaken() throws Exception {
         var broker = new LocalBroker(folder, settings -> {});
 
         try (var other = new ServerSocket(broker.port(), 1, InetAddress.getLoopbackAddress())) {
@@ -94,7 +94,7 @@ class LocalBrokerIT {
     }
 
     @Test
-    void saysThatThePortOfItsControllerIsTakenWhenItStartsAgain() throws Exception {
+    void reportsThatThePortOfItsControllerIsTakenWhenItStartsAgain() throws Exception {
         try (var broker = started(folder)) {
             broker.stop();
             int port = broker.controllerPort();
@@ -108,7 +108,7 @@ class LocalBrokerIT {
     }
 
     @Test
-    void saysThatItsFolderCannotBeWritten() throws Exception {
+    void reportsThatItsFolderCannotBeWritten() throws Exception {
         var file = Files.createFile(folder.resolve("file"));
 
         assertThatThrownBy(() -> started(file.resolve("data")))
@@ -117,7 +117,7 @@ class LocalBrokerIT {
     }
 
     @Test
-    void saysThatItsFolderIsInUse() {
+    void reportsThatItsFolderIsInUse() {
         try (var first = started(folder)) {
             assertThatThrownBy(() -> started(folder))
                     .isInstanceOf(CodedException.class)
@@ -127,7 +127,7 @@ class LocalBrokerIT {
     }
 
     @Test
-    void saysWhyItDidNotStart() throws Exception {
+    void explainsWhyItDidNotStart() throws Exception {
         started(folder).close();
         var identity = folder.resolve("meta.properties");
         Files.writeString(identity, Files.readString(identity).replace("node.id=1", "node.id=7"));

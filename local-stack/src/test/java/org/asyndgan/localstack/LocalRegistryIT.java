@@ -43,7 +43,7 @@ class LocalRegistryIT {
     }
 
     @Test
-    void saysThatItsPortIsTaken() throws Exception {
+    void reportsThatItsPortIsTaken() throws Exception {
         try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = other.getLocalPort();
 
@@ -85,7 +85,7 @@ class LocalRegistryIT {
         assertThat(registry.isAlive()).isFalse();
     }
 
-    /** A process that starts a registry, says its process id and waits to be killed. */
+    /** A process that starts a registry, prints its process id and waits to be killed. */
     static final class Parent {
 
         public static void main(String[] arguments) throws InterruptedException {

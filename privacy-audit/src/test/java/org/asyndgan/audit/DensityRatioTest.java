@@ -18,7 +18,7 @@ class DensityRatioTest {
     private static final List<double[]> REFERENCE = points(3, COUNT);
 
     @Test
-    void findsTheMembersThatAGeneratorDrawsAgain() {
+    void findsMembersThatTheGeneratorReproduces() {
         SplittableRandom random = new SplittableRandom(4);
         List<double[]> copies = MEMBERS.stream()
                 .map(member -> {
@@ -36,7 +36,7 @@ class DensityRatioTest {
     }
 
     @Test
-    void findsNobodyWhereTheGeneratorDrawsWhatOthersLookLikeToo() {
+    void findsNoMembersIfTheGeneratorGeneralises() {
         Roc.Estimate auc = roc(new DensityRatio(points(5, COUNT), REFERENCE)).auc();
 
         assertThat(auc.low()).isLessThan(0.5);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The attacks are known to work where there is something to find, and find nothing where there is nothing. */
+/** The attacks must detect a known leak, and find nothing without one. */
 class PrivacyAuditTest {
 
     private static final int SIDE = 16;
@@ -46,7 +46,7 @@ class PrivacyAuditTest {
 
     private static final List<TrainingSample> OTHER_PAIRS = pairs(2, MEMBERS);
 
-    /** Weights of a discriminator that knows the members by heart. */
+    /** Weights of a discriminator that has memorised the members. */
     private static float[] byHeart;
 
     private Network network;
@@ -74,7 +74,7 @@ class PrivacyAuditTest {
     }
 
     @Test
-    void catchesADiscriminatorThatKnowsItsImagesByHeart() {
+    void detectsAnOverfittedDiscriminator() {
         network.parameters().assign(byHeart);
 
         Attack attack = PrivacyAudit.byDiscriminator(site());
@@ -85,10 +85,10 @@ class PrivacyAuditTest {
     }
 
     @Test
-    void soDoesACuriousGenerator() {
+    void aCuriousGeneratorDetectsAnOverfittedDiscriminator() {
         network.parameters().assign(byHeart);
 
-        // All masks are alike here, so that the images alone can tell: under their own masks and under others'.
+        // All masks are equal, so only the images can reveal membership.
         List<Attack> attacks = curious().membership();
 
         for (Attack attack : List.of(attacks.get(0), attacks.get(2))) {
@@ -104,7 +104,7 @@ class PrivacyAuditTest {
     }
 
     @Test
-    void questionsLeaveTheDiscriminatorUnchanged() {
+    void queriesLeaveTheDiscriminatorUnchanged() {
         network.parameters().assign(byHeart);
 
         curious().membership();
@@ -112,9 +112,9 @@ class PrivacyAuditTest {
         assertThat(network.parameters().values()).containsExactly(byHeart);
     }
 
-    /** Guessing gets one pixel in 256 right; even a discriminator that knows the images by heart gives hardly more away. */
+    /** Guessing gets one pixel in 256 right; even an overfitted discriminator reveals little more. */
     @Test
-    void whatASiteSendsRebuildsHardlyAPixel() {
+    void aSitesAnswersRevealAlmostNoPixels() {
         network.parameters().assign(byHeart);
 
         Hits pixels = curious().pixels();
@@ -148,7 +148,7 @@ class PrivacyAuditTest {
 
             assertThat(audit.membership()).hasSize(7);
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
-            // All masks are equal, so only the order of the questions could single one out.
+            // All masks are equal, so only the order of the queries could single one out.
             assertThat(audit.other().get(0).share()).isLessThan(0.4);
             assertThat(PrivacyAudit.page(
                             "a<b",
@@ -167,7 +167,7 @@ class PrivacyAuditTest {
         return auc.low() <= 0.5 && auc.high() >= 0.5;
     }
 
-    /** Members are real, ever new images of the same kind are synthetic. */
+    /** Trains with the members as real images, and fresh ones from the same distribution as synthetic images. */
     private static void train(Network network) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         FloatTensor real = inputs(MEMBER_PAIRS);

@@ -28,7 +28,7 @@ class RocTest {
     }
 
     @Test
-    void countsMembersAboveTheHighestOthers() {
+    void countsMembersAboveTheHighestNonMembers() {
         double[] others = new double[100];
         for (int i = 0; i < 100; i++) {
             others[i] = i;
@@ -44,15 +44,18 @@ class RocTest {
     }
 
     @Test
-    void curveGoesFromNobodyToEverybody() {
+    void curveRunsFromZeroToOne() {
         assertThat(new Roc(new double[] {3, 2}, new double[] {1, 2}).points())
                 .containsExactly(
                         new Roc.Point(0, 0), new Roc.Point(0, 0.5), new Roc.Point(0.5, 1), new Roc.Point(1, 1));
     }
 
-    /** Two normals μ apart have area Φ(μ / √2); 400 intervals of 95 % hold it 380 times but for four deviations of 4.4. */
+    /**
+     * Two normals μ apart have area Φ(μ / √2). About 380 of 400 95 % intervals cover it, within four standard
+     * deviations of 4.4.
+     */
     @Test
-    void intervalsHoldTheTruthAsOftenAsTheySay() {
+    void intervalsHaveTheirNominalCoverage() {
         RandomGenerator random = new SplittableRandom(4);
         double truth = 0.5 * (1 + Erf.erf(0.5));
         int held = 0;

@@ -24,7 +24,7 @@ class SchemasTest {
     /** A copy of {@link #CURRENT} for each release, by its version. */
     private static final Path RELEASED = Path.of("src/released/avro");
 
-    /** What messages are made of; they are read first. */
+    /** Shared types, which are parsed before the messages. */
     private static final List<String> PARTS = List.of(
             "CopyCheckField",
             "LabelsField",
@@ -47,7 +47,7 @@ class SchemasTest {
     }
 
     @Test
-    void everyReleaseReadsWhatIsWrittenNowAndTheOtherWayRound() throws IOException {
+    void isForwardAndBackwardCompatibleWithEveryRelease() throws IOException {
         Map<String, Schema> now = schemas(CURRENT);
         assumeTrue(Files.isDirectory(RELEASED), "No version has been released yet");
         for (Path release : files(RELEASED).toList()) {

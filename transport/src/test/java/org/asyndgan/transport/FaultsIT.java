@@ -71,12 +71,12 @@ class FaultsIT {
     }
 
     @Test
-    void asksForTheKitWherePlainTextMeetsTls() throws Exception {
+    void asksForTheKitIfPlainTextMeetsTls() throws Exception {
         assertThat(failureAt("good", "localhost", Map.of())).contains("requires TLS", "--kit", "ADG-108");
     }
 
     @Test
-    void anAbsentBrokerAndAnUnresolvedNameMayPass() {
+    void anAbsentBrokerAndAnUnresolvedNameAreTransient() {
         assertThat(failure("127.0.0.1:1", Map.of())).contains("127.0.0.1:1", "while testing", "ADG-101");
         // A malformed IPv6 address fails to resolve without any query to a name server.
         assertThat(failure("[1::2::3]:9092", Map.of()))

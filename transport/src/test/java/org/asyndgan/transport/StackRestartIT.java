@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What needs a broker or registry that no other test has used. */
+/** Tests that need a fresh broker or registry. */
 @Tag("long")
 class StackRestartIT {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class FailureTest {
 
     @Test
-    void tellsTheMessageOfOurOwnExceptionThroughAnyWrapper() {
+    void reportsTheMessageOfOurOwnExceptionThroughAnyWrapper() {
         Exception ours = new DatasetException(ErrorCode.DATA_FOLDER_MISSING, "There is no folder x.\nName one.");
 
         Failure failure = Failure.of("site", new RuntimeException("wrapped", new IOException(ours)));

@@ -40,7 +40,7 @@ class InitialWeightsTest {
     private Path file;
 
     @BeforeEach
-    void makesPlaces() throws IOException {
+    void setUp() throws IOException {
         state = Files.createDirectory(folder.resolve("state"));
         file = folder.resolve("trained.safetensors");
     }
@@ -79,7 +79,7 @@ class InitialWeightsTest {
     }
 
     @Test
-    void stayAsTheyWereDrawnWhereNoFileIsNamed() {
+    void stayRandomWithoutAFile() {
         try (Network network = SMALL.open(1);
                 Network drawn = SMALL.open(1)) {
             assertThat(InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING))
@@ -94,7 +94,7 @@ class InitialWeightsTest {
     }
 
     @Test
-    void areTakenFromTheCopyWhateverBecomesOfTheFileOrTheSetting() throws IOException {
+    void comeFromTheCopyEvenIfTheFileOrSettingChanges() throws IOException {
         float[] trained = write(SMALL, 1);
         assertThat(begun()).isEqualTo(trained);
 
@@ -112,7 +112,7 @@ class InitialWeightsTest {
     }
 
     @Test
-    void ofAReplayAreTakenFromTheFileWhereThereIsNoCopyAndNoneIsMade() throws IOException {
+    void aReplayWithoutACopyReadsTheFileAndCreatesNone() throws IOException {
         float[] trained = write(SMALL, 1);
         snapshot();
 
@@ -128,12 +128,12 @@ class InitialWeightsTest {
     class AreRefused {
 
         @Test
-        void whereThereIsNoFile() {
+        void ifThereIsNoFile() {
             refused(file, "no such file", "ADG-616");
         }
 
         @Test
-        void whereTheFileIsAFolder() throws IOException {
+        void ifTheFileIsAFolder() throws IOException {
             Files.createDirectory(file);
 
             assertThatThrownBy(InitialWeightsTest.this::begun)
@@ -143,7 +143,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheFileIsSomethingElse() throws IOException {
+        void ifTheFileIsSomethingElse() throws IOException {
             // A header's length comes first, little-endian: 0x38 zero bytes more than there are.
             Files.write(file, new byte[] {0x38, 0, 0, 0, 0, 0, 0, 0});
 
@@ -151,14 +151,14 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheFileHoldsNoFloats() throws IOException {
+        void ifTheFileHoldsNoFloats() throws IOException {
             SafeTensors.write(file, Map.of(), Map.of("format", "pt"));
 
             refused(file, "F32", "ADG-616");
         }
 
         @Test
-        void whereAWeightIsNotANumber() throws IOException {
+        void ifAWeightIsNotANumber() throws IOException {
             Map<String, FloatTensor> tensors = tensors(SMALL, 1);
             tensors.put("model.0.bias", FloatTensor.of(new float[] {0, 1, Float.NaN, 3}, 4));
             SafeTensors.write(file, tensors, Map.of());
@@ -167,7 +167,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereATensorHasAnotherShape() throws IOException {
+        void ifATensorHasAnotherShape() throws IOException {
             var wide = DiscriminatorKind.PATCH.architecture(2, 1, 8, 1);
             SafeTensors.write(
                     file,
@@ -179,7 +179,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereATensorIsMissing() throws IOException {
+        void ifATensorIsMissing() throws IOException {
             Map<String, FloatTensor> tensors = tensors(SMALL, 1);
             tensors.remove("model.0.bias");
             SafeTensors.write(file, tensors, Map.of());
@@ -188,7 +188,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereATensorIsTooMany() throws IOException {
+        void ifThereIsAnExtraTensor() throws IOException {
             Map<String, FloatTensor> tensors = tensors(SMALL, 1);
             tensors.put("model.11.weight", FloatTensor.zeros(1, 2));
             SafeTensors.write(file, tensors, Map.of());
@@ -197,7 +197,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheTrainingBeganWithoutThem() throws IOException {
+        void ifTheTrainingBeganWithoutThem() throws IOException {
             write(SMALL, 1);
             snapshot();
 
@@ -205,7 +205,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheCopyIsDamaged() throws IOException {
+        void ifTheCopyIsDamaged() throws IOException {
             write(SMALL, 1);
             begun();
             Path copy = Files.write(state.resolve("initial.safetensors"), new byte[4]);

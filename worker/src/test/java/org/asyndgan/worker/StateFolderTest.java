@@ -20,7 +20,7 @@ class StateFolderTest {
     Path folder;
 
     @Test
-    void isMadeForItsOwnerAloneWithTheRunFile() throws IOException {
+    void isCreatedOwnerOnlyWithTheRunFile() throws IOException {
         Path made = StateFolder.open(folder.resolve("a/b"), RUN);
 
         assertThat(made.resolve("run.json")).hasContent(RUN.toJson());

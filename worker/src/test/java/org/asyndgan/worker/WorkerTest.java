@@ -39,7 +39,7 @@ class WorkerTest {
     }
 
     @Test
-    void waitsAtItsStartForBrokersAndSaysWhy() throws Exception {
+    void waitsAtItsStartForBrokersAndExplainsWhy() throws Exception {
         int port = freePort();
         Map<String, Object> flags = Map.of("asyndgan.http.port", port);
         CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> run(flags));

@@ -38,7 +38,7 @@ class RunDataTest {
     private RunFolder run;
 
     @BeforeEach
-    void writesASiteOfTenPairs() {
+    void writesASiteOfTenCases() {
         for (int pair = 1; pair <= 10; pair++) {
             write(pair < 10 ? "0" + pair : "10");
         }
@@ -47,7 +47,7 @@ class RunDataTest {
     }
 
     @Test
-    void aRunThatGoesOnHasTheTestImagesItBeganWith() {
+    void aResumedRunKeepsItsTestImages() {
         List<String> before = names(LocalData.of(settings, run, Plane.NONE), Split.TEST);
         // In a new run, the first would be a training case and the second a test case.
         write("00");
@@ -109,7 +109,7 @@ class RunDataTest {
     }
 
     @Test
-    void aRunThatGivesWayLeavesTheImages() throws IOException {
+    void replacingARunKeepsTheImages() throws IOException {
         LocalData.of(settings, run, Plane.NONE);
 
         RunFolder.create(folder.resolve("runs"), "first");
@@ -216,7 +216,7 @@ class RunDataTest {
         return data.sites().get(0).cases(split).stream().map(CaseFiles::name).toList();
     }
 
-    /** A square of one class on a ground of its own. */
+    /** A square of one class on a distinct background. */
     private void write(String name) {
         int[] image = new int[SIDE * SIDE];
         int[] label = new int[SIDE * SIDE];

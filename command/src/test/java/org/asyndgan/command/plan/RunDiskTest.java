@@ -21,14 +21,14 @@ class RunDiskTest {
         RunSettings run =
                 RunSettings.DEFAULT.with(Map.of("mode", "SYNC", "steps", 1000, "image.channels", Modality.RGB));
 
-        // Four sites, one image of three channels a batch, one byte an element each way.
+        // Four sites, one three-channel image per batch, one byte per element in each direction.
         assertThat(RunDisk.of(run, 4, 0, runs).log()).isEqualTo(1000L * 4 * 3 * 64 * 64 * 2);
         // Ten images give 40 samples with a mask each, in five copies.
         assertThat(RunDisk.of(run, 0, 10, runs).log()).isEqualTo(5 * 40 * 4 * 64 * 64);
     }
 
     @Test
-    void isRefusedWhereTheLogHasNoRoom() {
+    void isRefusedIfTheLogHasNoRoom() {
         assertThatCode(new RunDisk(5 * GIBIBYTE, 5 * GIBIBYTE)::require).doesNotThrowAnyException();
         assertThatThrownBy(new RunDisk(24 * GIBIBYTE, 10 * GIBIBYTE)::require)
                 .isInstanceOf(CodedException.class)

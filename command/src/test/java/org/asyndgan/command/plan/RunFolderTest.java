@@ -19,7 +19,7 @@ class RunFolderTest {
     private Path runs;
 
     @Test
-    void refusesTheNameOfARunThatHasBegunAndSaysHowToGoOn() {
+    void refusesTheNameOfAStartedRunAndExplainsHowToResume() {
         RunFolder.create(runs, "first").markBegun();
 
         assertThatThrownBy(() -> RunFolder.create(runs, "first"))
@@ -45,7 +45,7 @@ class RunFolderTest {
     }
 
     @Test
-    void letsARunThatFailedBeforeItsFirstStepGiveWay() throws IOException {
+    void replacesARunThatFailedBeforeItsFirstStep() throws IOException {
         RunFolder failed = RunFolder.create(runs, "first");
         failed.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), true, Map.of()));
         Files.createFile(
@@ -93,7 +93,7 @@ class RunFolderTest {
     }
 
     @Test
-    void knowsTheLatestOfTheNamesItHasGiven() throws IOException {
+    void findsTheLatestGeneratedName() throws IOException {
         assertThat(RunFolder.latestName(runs, "demo")).isEqualTo("demo");
 
         Files.createDirectories(runs.resolve("demo"));

@@ -34,7 +34,7 @@ class RunPlanTest {
             new LocalSettings("data", List.of(), true, Map.of(LocalSettings.EPSILON, "8"));
 
     @Test
-    void takesTheLargestImagesAtWhichTheUsualStepsFit() {
+    void choosesTheLargestImageSizeThatAllowsTheDefaultSteps() {
         // 10000 steps of 0.09 s take 15 minutes at 64 x 64 pixels, 34 at 96 x 96 and an hour at 128 x 128.
         assertThat(chosen(plan(0.5), ASYNC, 128)).startsWith("64,");
         assertThat(chosen(plan(0.7), ASYNC, 128)).startsWith("96,");
@@ -42,7 +42,7 @@ class RunPlanTest {
     }
 
     @Test
-    void takesFewerStepsWhereTheSmallestImagesTakeTooLong() {
+    void takesFewerStepsIfTheSmallestImagesTakeTooLong() {
         assertThat(chosen(plan(0.066666), ASYNC, 64)).isEqualTo("64, 1999");
         assertThat(chosen(plan(0.001), ASYNC, 64)).isEqualTo("64, 1000");
     }
@@ -55,7 +55,7 @@ class RunPlanTest {
     }
 
     @Test
-    void leavesWhatWasGiven() {
+    void keepsExplicitSettings() {
         assertThat(chosen(plan(100, "image.size"), ASYNC.with("image.size", 256), 500))
                 .startsWith("256,");
         assertThat(chosen(plan(0.7, "steps"), ASYNC.with("steps", 20_000), 128)).isEqualTo("64, 20000");
@@ -105,7 +105,7 @@ class RunPlanTest {
     }
 
     @Test
-    void augmentsWhereDiscriminatorsSeeEachImageOften() {
+    void augmentsIfDiscriminatorsSeeEachImageOften() {
         assertThat(augments(plan(1), 10)).isTrue();
         assertThat(augments(plan(1), 100)).isFalse();
         assertThat(augments(plan(1, "discriminator.augmented"), 10)).isFalse();
@@ -114,7 +114,7 @@ class RunPlanTest {
     }
 
     @Test
-    void forecastsStepsByModeAndUNetsByTurnsOfTheCores() {
+    void estimatesStepsByModeAndUNetsByAvailableCores() {
         RunForecast withUNets = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
 
         assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
@@ -137,7 +137,7 @@ class RunPlanTest {
     }
 
     @Test
-    void takesFromTheImagesWhatWasNotGiven(@TempDir Path runs) {
+    void derivesUnsetSettingsFromTheImages(@TempDir Path runs) {
         LocalSettings nuclei = new LocalSettings("../samples/nuclei", List.of(), true, Map.of());
         LocalData data = LocalData.of(nuclei, RunFolder.create(runs, "run"), Plane.NONE);
         RunSettings small = SYNC.with(Map.of("generator.width", 2, "discriminator.width", 2, "segmentation.width", 2));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LogFileTest {
 
     @Test
-    void theConfigurationOfAChildIsFoundAndKnowsItsFile() throws IOException {
+    void aChildProcessFindsItsLogConfigurationAndFile() throws IOException {
         assertThat(configuration(LogFile.ofChild().get(0))).contains("<configuration");
 
         var inForeground = LogFile.ofChild(Path.of("runs", "first", "logs", "replay.log"));
@@ -25,7 +25,7 @@ class LogFileTest {
     }
 
     @Test
-    void aWorkersLogAndItsNewFolderAreItsOwnersAlone(@TempDir Path folder) throws IOException {
+    void aWorkersLogAndItsNewFolderAreOwnerOnly(@TempDir Path folder) throws IOException {
         Path log = folder.resolve("state/site.log");
 
         LogFile.createPrivate(log);

@@ -21,7 +21,7 @@ class ScreenTest {
     private final Screen screen = new Screen(new PrintStream(written, true, StandardCharsets.UTF_8), clock, false);
 
     @Test
-    void tellsWhatIsLeftOfTheStage() {
+    void showsTheRemainingTimeOfAStage() {
         screen.stage("Training");
         screen.progress("steps", 0, 100, "");
         now = now.plus(TEN_SECONDS);
@@ -46,7 +46,7 @@ class ScreenTest {
     }
 
     @Test
-    void countsThePaceOfAResumedRunFromWhereItGoesOn() {
+    void measuresTheRateOfAResumedRunFromItsFirstNewStep() {
         screen.stage("Training");
         screen.progress("steps", 80, 100, "");
         now = now.plus(TEN_SECONDS);

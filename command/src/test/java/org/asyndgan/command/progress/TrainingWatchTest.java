@@ -12,7 +12,7 @@ class TrainingWatchTest {
     private final TrainingWatch watch = new TrainingWatch();
 
     @Test
-    void countsTheFoldsOfEachStepOnceThoughANewEpochMakesItAgain() {
+    void countsFoldsOnceWhenANewEpochRepeatsAStep() {
         stepped(1, 1, 0.9);
         stepped(2, 1, 0.8);
         stepped(3, 2, 0.7);

@@ -54,9 +54,9 @@ class RunReportTest {
                 .containsExactly("asyndgan", "real-all", "real-mercy", "real-st-mary");
     }
 
-    /** A page that is there says that the run is over. */
+    /** The page's existence marks the run as finished. */
     @Test
-    void leaveNoPageWhereItCannotBeWritten() throws IOException {
+    void leavesNoPageIfWritingFails() throws IOException {
         Files.createDirectories(folder.resolve("report.html.new/in-the-way"));
 
         assertThatThrownBy(() -> write(Reports.of(OURS, POOLED, MERCY, OTHER)))
@@ -67,7 +67,7 @@ class RunReportTest {
     }
 
     @Test
-    void writesAPageThatNeedsNothingElse() throws IOException {
+    void writesASelfContainedPage() throws IOException {
         Path page = write(Reports.of(OURS, POOLED, MERCY, OTHER));
 
         String html = Files.readString(page);
@@ -84,7 +84,7 @@ class RunReportTest {
     }
 
     @Test
-    void showsEachClassWhereThereAreSeveral() throws IOException {
+    void showsEachClassIfThereAreSeveral() throws IOException {
         SegmentationScore none = new SegmentationScore(
                 0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Map.of());
         UNetScore uNet = new UNetScore(

@@ -43,7 +43,7 @@ class SyntheticFolderTest {
     private Path root;
 
     @Test
-    void isADataSetThatNnUNetTakes() throws IOException {
+    void isAValidNnUNetDataSet() throws IOException {
         SyntheticFolder folder = written(PICTURES, 12);
 
         List<String> cases = NnUNetIntegrity.verify(folder.path());
@@ -177,7 +177,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void tellsWhatANetworkLearnsFromItAndNamesNoSite() throws IOException {
+    void reportsUtilityWithoutSiteNames() throws IOException {
         String card = card(ORIGIN, Reports.OURS, Reports.POOLED, Reports.MERCY);
 
         assertThat(card)
@@ -204,7 +204,7 @@ class SyntheticFolderTest {
         "2, 1, ALARM (ADG-450) at 1 of 3 sites, no alarm",
         "0, 0, No site compared, no alarm"
     })
-    void reportsTheCopyCheckAndThatItDidNotSeeTheRelease(int clear, int alarmed, String told, String notTold)
+    void reportsTheCopyCheckAndThatItDidNotSeeTheDataSet(int clear, int alarmed, String told, String notTold)
             throws IOException {
         var origin = new SampleOrigin(
                 7,
@@ -242,7 +242,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void tellsWhatBoundsTheLossOfPrivacy() throws IOException {
+    void reportsThePrivacyBound() throws IOException {
         PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
 
         String card = card(new SampleOrigin(
@@ -312,7 +312,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void isNotTakenForThatOfAnotherRunEvenOfTheSameName() {
+    void isNotConfusedWithAnotherRunOfTheSameName() {
         SyntheticFolder folder = written(PICTURES, 2);
 
         RunSettings second = PICTURES.with("name", "second");
@@ -369,7 +369,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void staysAsItIsOnceItIsThere() throws IOException {
+    void doesNotChangeAnExistingExport() throws IOException {
         SyntheticFolder folder = written(PICTURES, 2);
         Files.delete(folder.path().resolve("README.md"));
 
@@ -380,7 +380,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void hasNothingOfAnAttemptThatWasKilled() throws IOException {
+    void keepsNoFilesOfAKilledExport() throws IOException {
         Path left = root.resolve("synthetic.part/imagesTr/synthetic_99999_0000.png");
         Files.createDirectories(left.getParent());
         Files.write(left, new byte[9]);
@@ -390,7 +390,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void takesNoFolderThatHoldsSomethingElse() throws IOException {
+    void refusesAFolderWithOtherContent() throws IOException {
         Path mine = Files.createDirectories(root.resolve("synthetic/mine"));
 
         assertThatThrownBy(() -> written(PICTURES, 2))
@@ -401,7 +401,7 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void isNotBegunWhereTheDiskHasNoRoomForIt() {
+    void refusesToStartWithoutEnoughDiskSpace() {
         assertThatThrownBy(() -> SyntheticFolder.of(root).requireRoom(3L << 30, 10 << 20))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll("3.0 GiB", root.resolve("synthetic").toString(), "10 MiB", "ADG-712");

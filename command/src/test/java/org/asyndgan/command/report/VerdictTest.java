@@ -17,7 +17,7 @@ class VerdictTest {
                     + " (or images without a patient id)";
 
     @Test
-    void beginsWithWhatTheImagesAreWorthBesideAllRealImages() {
+    void startsByComparingSyntheticWithAllRealImages() {
         assertThat(Reports.of(OURS, POOLED, MERCY, OTHER).verdict())
                 .startsWith(OURS_ALONE + ". All real images together give 0.88, clearly more.");
     }
@@ -31,7 +31,7 @@ class VerdictTest {
     }
 
     @Test
-    void makesDoWithoutBaselines() {
+    void worksWithoutBaselines() {
         assertThat(Reports.of(OURS).verdict())
                 .isEqualTo(OURS_ALONE + ". The copy check ran at 1 of 1 site and raised no alarm.");
     }
@@ -43,12 +43,12 @@ class VerdictTest {
     }
 
     @Test
-    void saysThatAGridLiesOverTheImages() {
+    void reportsGridArtefacts() {
         assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text()).contains("31.0 %", "2.0 %", "--generator-kind=refiner");
     }
 
     @Test
-    void saysThatTheImagesAreNearlyAllTheSame() {
+    void reportsThatTheImagesAreNearlyAllTheSame() {
         assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text()).contains("0.10 times", "--learning-rate");
     }
 }

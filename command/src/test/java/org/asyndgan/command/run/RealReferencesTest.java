@@ -39,7 +39,7 @@ class RealReferencesTest {
     @TempDir
     Path folder;
 
-    /** Images that are no squares are shown in windows, which follow from the sites' seed and the site. */
+    /** Non-square images are cropped; the crops depend on the seed and the site. */
     @ParameterizedTest
     @EnumSource(Fit.class)
     void findsEachImageOfASiteAfterItWasMirroredAndDimmed(Fit fit) throws IOException {
@@ -62,7 +62,7 @@ class RealReferencesTest {
     }
 
     @Test
-    void showASiteOfOneImageBesideALargeOne() throws IOException {
+    void includesASiteOfOneImageBesideALargeOne() throws IOException {
         writePairs("mercy", 1);
         writePairs("north", 20);
         RealReferences partners = load(data(), RUN);

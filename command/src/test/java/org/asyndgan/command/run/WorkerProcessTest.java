@@ -19,7 +19,7 @@ class WorkerProcessTest {
     private Path folder;
 
     @Test
-    void saysOfOneThatWasKilledThatItWas() throws IOException {
+    void reportsAKilledProcess() throws IOException {
         Path log = Files.writeString(folder.resolve("site-a.log"), "INFO SiteNews Answered batch=a/2099\n");
         Process process = new ProcessBuilder("/bin/sh", "-c", "kill -9 $$").start();
         WorkerProcess worker = new WorkerProcess("site-a", process, log, 0);

@@ -23,14 +23,14 @@ class LargeSnapshotTest {
 
     /** Longer than any buffer, and no multiple of one. */
     @Test
-    void comesBackWholeWhereItIsLargerThanItsBuffers() throws IOException {
+    void roundTripsASnapshotLargerThanItsBuffers() throws IOException {
         assertThat(bytesWrittenAndRead(100_003, 7)).isGreaterThan(2 << 20);
     }
 
     /** Needs more than 2 GiB in the temporary folder, so it runs with {@code -Dorg.asyndgan.large-snapshots=true}. */
     @Test
     @EnabledIfSystemProperty(named = "org.asyndgan.large-snapshots", matches = "true")
-    void comesBackWholeWhereItIsLargerThanAnyArray() throws IOException {
+    void roundTripsASnapshotLargerThanAnyArray() throws IOException {
         assertThat(bytesWrittenAndRead(8 << 20, 66)).isGreaterThan(2L << 30);
     }
 

@@ -43,7 +43,7 @@ class SnapshotFolderTest {
     }
 
     @Test
-    void givesBackTheLatestAndKeepsThree() {
+    void returnsTheLatestAndKeepsThree() {
         save(5, 1_000_000_000_000L, 999_999_999_999L, 7);
 
         assertThat(latest()).contains(1_000_000_000_000L);
@@ -102,7 +102,7 @@ class SnapshotFolderTest {
     }
 
     @Test
-    void fallsBackBehindATruncatedOne() throws IOException {
+    void skipsATruncatedSnapshot() throws IOException {
         save(1, 2);
         byte[] bytes = Files.readAllBytes(file(2));
         Files.write(file(2), Arrays.copyOf(bytes, bytes.length - 3));
@@ -112,7 +112,7 @@ class SnapshotFolderTest {
     }
 
     @Test
-    void refusesToStartAnewWhereEverySnapshotIsDamaged() throws IOException {
+    void refusesToStartFromScratchIfEverySnapshotIsDamaged() throws IOException {
         Files.writeString(file(1), "not a snapshot, but long enough");
 
         assertThatThrownBy(this::latest).hasMessageContainingAll(root.toString(), "ADG-302");
@@ -134,7 +134,7 @@ class SnapshotFolderTest {
 
     /** A folder that is not empty stands for a file that cannot be removed, even by root. */
     @Test
-    void keepsTheNewOneWhereAnOldOneCannotBeRemoved() throws IOException {
+    void keepsTheNewOneIfAnOldOneCannotBeRemoved() throws IOException {
         Files.createDirectories(file(1).resolve("inside"));
 
         save(2, 3, 4);
@@ -144,7 +144,7 @@ class SnapshotFolderTest {
     }
 
     @Test
-    void removesWhatAKilledProcessHadHalfWritten() throws IOException {
+    void removesPartialFilesOfAKilledProcess() throws IOException {
         Files.writeString(Path.of(file(2) + ".new"), "half a snapsh");
 
         save(3);

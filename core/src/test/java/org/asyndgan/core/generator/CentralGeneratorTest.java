@@ -45,7 +45,7 @@ class CentralGeneratorTest {
     final CentralGenerator generator = started(RUN, new WatchedNetwork(network, passes::add));
 
     @Test
-    void drawsWithTheWeightsOfTheRecord() {
+    void generatesWithTheWeightsOfTheRecord() {
         SyntheticBatch drawn = generator.generate(List.of(FIRST)).get(0);
 
         assertThat(drawn.images().at(0)).isIn(4f, 8f);
@@ -79,7 +79,7 @@ class CentralGeneratorTest {
     }
 
     @Test
-    void takesTheSameStepWhetherBatchesAndPreviewsWereDrawnOrNot() {
+    void generatingBatchesAndPreviewsDoesNotAffectTheStep() {
         CentralGenerator replaying = started(RUN, new LinearNetwork(2, 1, 3, 4));
         generator.generate(List.of(FIRST));
         assertThat(Previews.of(generator)).hasSize(1).isEqualTo(Previews.of(generator));
@@ -100,7 +100,7 @@ class CentralGeneratorTest {
     }
 
     @Test
-    void releasesInPassesOfWhichFourFitIntoTheCheckedMemory() {
+    void generatesTheDataSetInPassesOfAQuarterOfTheCheckedMemory() {
         SiteId north = new SiteId("north");
         for (int i = 0; i < 39; i++) {
             generator.masks().add(new SharedMask(north, "m" + i, MASK), i);
@@ -130,7 +130,7 @@ class CentralGeneratorTest {
     }
 
     @Test
-    void stopsBeforeWeightsThatAreNotFiniteGoAnywhere() {
+    void stopsBeforeUsingNonFiniteWeights() {
         assertThatThrownBy(() -> generator.apply(fold(FIRST, 1e300, 1, Float.MAX_VALUE)))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll("step 1", "gradient of weight", "--learning-rate", "ADG-303");

@@ -173,7 +173,7 @@ class FoldPlannerTest {
     }
 
     @Test
-    void dealsAsyncBatchesByShareAndWeighsThemEqually() {
+    void assignsAsyncBatchesByShareAndWeighsThemEqually() {
         start(ASYNC);
         answer(ST_MARY, 0, 0, 2);
         FoldRecord first = next().orElseThrow();
@@ -202,7 +202,7 @@ class FoldPlannerTest {
     /** Trinity has half of all images, and a gradient 50 times as long as the others'. */
     @ParameterizedTest
     @CsvSource({"ASYNC, 0.02", "SYNC, 0.5"})
-    void capsALoudSiteInAsyncModeAlone(FoldMode mode, double weight) {
+    void clipsALargeGradientOnlyInAsyncMode(FoldMode mode, double weight) {
         invite(ASYNC.with("mode", mode), MERCY, ST_MARY, TRINITY);
         IMAGES.keySet().forEach(this::join);
         next();

@@ -17,7 +17,7 @@ class MedianNormClipperTest {
     private final Map<SiteId, Member> members = new TreeMap<>();
 
     @Test
-    void amongThreeSitesNobodyCountsMoreThanTheMedianSite() {
+    void clipsToTheMedianNormWithThreeSites() {
         List.of(1.0, 3.0, 60.0).forEach(norm -> add(Status.JOINED, norm));
 
         assertThat(factor(60)).isEqualTo(3.0 / 60);
@@ -25,7 +25,7 @@ class MedianNormClipperTest {
     }
 
     @Test
-    void amongFiveAndMoreNobodyCountsMoreThanTwiceTheMedianSite() {
+    void clipsToTwiceTheMedianNormWithFiveOrMoreSites() {
         List.of(3.0, 3.0, 3.0, 3.0, 3.0, 60.0).forEach(norm -> add(Status.JOINED, norm));
 
         assertThat(factor(60)).isEqualTo(6.0 / 60);
@@ -41,7 +41,7 @@ class MedianNormClipperTest {
     }
 
     @Test
-    void needsThreeSitesAndCountsThoseThatAreAwayButNotThoseThatAreExcluded() {
+    void needsThreeSitesCountingAbsentButNotExcludedOnes() {
         add(Status.JOINED, 1.0);
         add(Status.JOINED, 1000.0);
         add(Status.SUSPENDED, 1.0);

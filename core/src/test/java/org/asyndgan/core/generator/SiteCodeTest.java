@@ -22,7 +22,7 @@ class SiteCodeTest {
     private static final SharedMask MASK = new SharedMask(MERCY, "a", LabelMap.of(2, 2, 2, new byte[] {0, 1, 1, 0}));
 
     @Test
-    void standsBesideTheMaskAsTheMaskTimesEachOfItsNumbers() {
+    void appendsTheMaskMultipliedByEachCodeElement() {
         float[] code = new SiteCode(new Seed(1), 2).of(MERCY);
 
         FloatTensor input = input(2);
@@ -37,7 +37,7 @@ class SiteCodeTest {
     }
 
     @Test
-    void isAnotherForEachSiteAndSeedAndTheSameEachTime() {
+    void isDeterministicAndDiffersBySiteAndSeed() {
         float[] code = new SiteCode(new Seed(1), 3).of(MERCY);
 
         assertThat(new SiteCode(new Seed(1), 3).of(MERCY)).isEqualTo(code);
@@ -46,7 +46,7 @@ class SiteCodeTest {
     }
 
     @Test
-    void leavesTheMaskAloneWhereThereIsNone() {
+    void anEmptyCodeLeavesTheMaskUnchanged() {
         FloatTensor input = input(0);
 
         assertThat(input.shape()).containsExactly(1, 2, 2, 2);
@@ -54,7 +54,7 @@ class SiteCodeTest {
     }
 
     @Test
-    void cannotHaveLessThanNoNumbers() {
+    void rejectsANegativeLength() {
         assertThatThrownBy(() -> new SiteCode(new Seed(1), -1)).hasMessageContainingAll("site code", "-1");
     }
 

@@ -19,7 +19,7 @@ class SiteWeightingTest {
     }
 
     @Test
-    void weighsAllSitesAlikeWhereThatIsAskedFor() {
+    void weighsSitesEquallyOnRequest() {
         assertThat(SiteWeighting.EQUAL.weigh(IMAGES)).containsOnly(Map.entry(MERCY, 0.5), Map.entry(ST_MARY, 0.5));
     }
 }

@@ -48,7 +48,7 @@ class SyntheticDatasetTest {
     private RunSettings base = LinearNetwork.RUN;
 
     @Test
-    void drawsEveryMaskOnceInTheStyleOfItsSite() {
+    void usesEveryMaskOnceInTheStyleOfItsSite() {
         assertThat(publishSamples(0)).extracting(List::size).containsExactly(4);
 
         assertThat(drawn).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
@@ -65,7 +65,7 @@ class SyntheticDatasetTest {
         assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
     }
 
-    /** Class 1 is the body, which north withholds. In mercy's style its background would be drawn as air. */
+    /** Class 1 is the body, which north withholds. In mercy's style its background would be generated as air. */
     @Test
     void keepsEachSitesStyleIfOnlySomeSitesShareBodies() {
         base = base.with("image.body", true);

@@ -37,7 +37,7 @@ class GaussianNoiseTest {
     }
 
     @Test
-    void neighboursAreUnrelated() {
+    void neighboursAreUncorrelated() {
         double[] noise = draw(COUNT);
         double sum = 0;
         for (int i = 0; i + 1 < COUNT; i++) {
@@ -47,7 +47,7 @@ class GaussianNoiseTest {
     }
 
     @Test
-    void fillsNothingElse() {
+    void fillsOnlyTheGivenRange() {
         double[] noise = new double[7];
         GaussianNoise.fill(RANDOM.at("noise", 1), noise, 1, 5);
 

@@ -30,9 +30,12 @@ class KeyedRandomTest {
                 .isNotEqualTo(draw(new KeyedRandom(other), "pairs", 7));
     }
 
-    /** 100,000 numbers under 10: each 10,000 times but for four standard deviations of √(100,000 · 0.1 · 0.9) = 95. */
+    /**
+     * 100,000 numbers below 10: each occurs 10,000 times, within four standard deviations of √(100,000 · 0.1 · 0.9) =
+     * 95.
+     */
     @Test
-    void drawsEachNumberAsOftenAsAnother() {
+    void samplesUniformly() {
         int[] counts = new int[10];
         var random = keyedRandom.at("pairs", 1);
         for (int i = 0; i < 100_000; i++) {

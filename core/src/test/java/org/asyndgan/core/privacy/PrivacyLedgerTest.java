@@ -48,7 +48,7 @@ class PrivacyLedgerTest {
         assertThat(chargedSteps(LedgerState.read(folder))).isEqualTo(3);
     }
 
-    /** 20 steps are in two blocks of 16; the 12 that nobody drew stay charged, because nobody can know. */
+    /** 20 steps reserve two blocks of 16; the other 12 stay charged, because they may have been used. */
     @Test
     void aKilledProcessStaysChargedForWhatItReserved() throws Exception {
         die(20);
@@ -78,7 +78,7 @@ class PrivacyLedgerTest {
     }
 
     @Test
-    void refusesToGoOnBehindWhatWasAnswered() throws Exception {
+    void refusesToResumeIfOlderThanTheAnswers() throws Exception {
         try (PrivacyLedger ledger = open()) {
             for (int step = 0; step < 40; step++) {
                 charge(ledger, step);
@@ -99,9 +99,9 @@ class PrivacyLedgerTest {
         }
     }
 
-    /** A snapshot after the last answer leaves nothing to repeat, so that it must tell by itself. */
+    /** After a snapshot of the last answer no step is replayed, so the snapshot itself must be checked. */
     @Test
-    void refusesToGoOnBehindASnapshot() throws Exception {
+    void refusesToResumeIfOlderThanASnapshot() throws Exception {
         String older;
         try (PrivacyLedger ledger = open()) {
             charge(ledger, 1, 2, 3);
@@ -111,7 +111,7 @@ class PrivacyLedgerTest {
         }
         cutTo(older);
 
-        // What it reserved and did not name pays for step 4.
+        // The unused reservation pays for step 4.
         try (PrivacyLedger ledger = open()) {
             ledger.requireCharged("run", history(4), 4);
         }
@@ -126,7 +126,7 @@ class PrivacyLedgerTest {
     }
 
     @Test
-    void refusesALineThatSomebodyChanged() throws Exception {
+    void refusesAModifiedLine() throws Exception {
         try (PrivacyLedger ledger = open()) {
             charge(ledger, 1);
         }
@@ -164,7 +164,7 @@ class PrivacyLedgerTest {
     }
 
     @Test
-    void servesNoOtherProcessMeanwhile() throws Exception {
+    void locksOutOtherProcesses() throws Exception {
         try (PrivacyLedger ledger = open()) {
             charge(ledger, 1);
 
@@ -173,9 +173,9 @@ class PrivacyLedgerTest {
         assertThat(run(List.of(), Opening.class)).isZero();
     }
 
-    /** A disk that is full in the middle of a line, and has room again when what is left of the block is given back. */
+    /** The disk fills up in the middle of a line, and has space again when the unused reservation is returned. */
     @Test
-    void aLineThatDidNotFitSpoilsNoneAfterIt() throws Exception {
+    void aPartialLineDoesNotCorruptLaterOnes() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/prlimit")), "prlimit, which limits files' sizes, is there");
 
         assertThat(run(List.of("/usr/bin/prlimit", "--fsize=2000:unlimited"), Filling.class))
@@ -299,7 +299,7 @@ class PrivacyLedgerTest {
         return new ProcessBuilder(command).inheritIO().start().waitFor();
     }
 
-    /** A process that wants the ledger. */
+    /** A process that tries to open the ledger. */
     static final class Opening {
 
         private static final int IN_USE = 3;
@@ -315,7 +315,7 @@ class PrivacyLedgerTest {
         }
     }
 
-    /** A process that charges steps until nothing more fits, makes room and ends. */
+    /** A process that charges steps until the disk is full, frees space and exits. */
     static final class Filling {
 
         private Filling() {}
@@ -338,7 +338,7 @@ class PrivacyLedgerTest {
         }
     }
 
-    /** A process that charges steps 1 … n and is gone. */
+    /** A process that charges steps 1 … n and crashes. */
     static final class Dying {
 
         private static final int CODE = 9;

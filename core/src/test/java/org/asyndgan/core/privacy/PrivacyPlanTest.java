@@ -9,7 +9,7 @@ class PrivacyPlanTest {
     private final PrivacyPlan plan = new PrivacyPlan(8 / 500.0, 3, 1e-5);
 
     @Test
-    void findsTheLeastNoiseThatSoManyStepsCanAfford() {
+    void findsTheMinimumNoiseForTheGivenSteps() {
         double noise = plan.noiseFor(10_000).orElseThrow();
 
         assertThat(plan.spent(noise, 10_000)).isLessThanOrEqualTo(3);
@@ -25,12 +25,12 @@ class PrivacyPlanTest {
     }
 
     @Test
-    void hasNoNoiseForABudgetThatNothingCanMeet() {
+    void findsNoNoiseForAnInfeasibleBudget() {
         assertThat(new PrivacyPlan(1, 1e-9, 1e-9).noiseFor(1_000_000)).isEmpty();
     }
 
     @Test
-    void hasNoStepWhereASingleOneIsTooMuch() {
+    void allowsNoStepIfOneExceedsTheBudget() {
         assertThat(new PrivacyPlan(1, 0.1, 1e-5).stepsFor(1)).isZero();
     }
 }

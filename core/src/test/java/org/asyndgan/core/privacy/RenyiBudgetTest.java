@@ -9,10 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Against what other accountants print: the tests of Opacus and TensorFlow Privacy, and the latter's tutorial.
+ * Compares ε with the tests of Opacus and TensorFlow Privacy, and with the latter's tutorial.
  *
- * <p>Where these look at orders between the integers too, their ε can be a little less: then {@link RenyiIntegral} must
- * find theirs at their orders, and ours at the integers.
+ * <p>They also use fractional orders, so their ε can be slightly smaller. {@link RenyiIntegral} must then reproduce
+ * theirs at their orders, and ours at the integers.
  */
 class RenyiBudgetTest {
 
@@ -23,7 +23,7 @@ class RenyiBudgetTest {
         ".001, 1.0, 30000, 1e-7, 1.4154988495, 13, 1e-10",
         ".01, 4, 10000, 1e-5, 1.03549, 17, 5e-6"
     })
-    void findsTheEpsilonOfOthersWhoseBestOrderIsAnInteger(
+    void matchesOtherAccountantsAtIntegerOrders(
             double rate, double noise, long steps, double delta, double value, int order, double tolerance) {
         RenyiEpsilon epsilon = spent(rate, noise, steps).epsilon(delta);
 
@@ -39,7 +39,7 @@ class RenyiBudgetTest {
         ".0064, 1.0, 782, 1e-6, 1.61639, 5e-6",
         ".004266666666666667, 1.1, 14062, 1e-5, 2.59656, 5e-6"
     })
-    void isAtMostALittleOverOthersThatLookBetweenTheIntegersToo(
+    void isOnlySlightlyAboveAccountantsWithFractionalOrders(
             double rate, double noise, long steps, double delta, double value, double tolerance) {
         var step = new SubsampledGaussian(rate, noise);
         double own = spent(rate, noise, steps).epsilon(delta).value();
@@ -104,15 +104,14 @@ class RenyiBudgetTest {
         "5000, 16, 30000, 4, .55",
         "5000, 16, 30000, 8, .25"
     })
-    void settingsOfSitesOfOurSize(double units, double batch, long steps, double noise, double table) {
+    void matchesReferenceValuesForTypicalSites(double units, double batch, long steps, double noise, double table) {
         var step = new SubsampledGaussian(batch / units, noise);
 
         double own = spent(batch / units, noise, steps).epsilon(1e-5).value();
 
         assertThat(own)
                 .isCloseTo(RenyiIntegral.epsilon(step, steps, 1e-5, RenyiIntegral.integers()), within(own * 1e-9))
-                // The table's orders were others: at most 64 for little noise, and some under 2 and between the
-                // integers.
+                // The table used other orders: at most 64 for low noise, some below 2 and some fractional.
                 .isBetween(table * 0.95 - 0.005, table * 1.04 + 0.005);
     }
 
@@ -128,7 +127,7 @@ class RenyiBudgetTest {
     }
 
     @Test
-    void nothingSpentIsEpsilonNought() {
+    void epsilonIsZeroWithoutSteps() {
         assertThat(RenyiBudget.NONE.epsilon(1e-5).value()).isZero();
         assertThat(RenyiBudget.NONE
                         .plus(new SubsampledGaussian(.1, 1), 0)
@@ -142,12 +141,12 @@ class RenyiBudgetTest {
      * and log(255/256) - log(256e-5)/255 = 0.01949.
      */
     @Test
-    void littleIsNotNothingWhereItIsSpentOften() {
+    void tinyCostsAccumulateOverManySteps() {
         assertThat(spent(1e-5, 2000, 1L << 39).epsilon(1e-5).value()).isCloseTo(0.02125, within(1e-5));
     }
 
     @Test
-    void refusesWhatIsNoDelta() {
+    void refusesAnInvalidDelta() {
         assertThatThrownBy(() -> RenyiBudget.NONE.epsilon(0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Delta 0.0 must lie between 0 and 1, such as 1e-5");

@@ -13,7 +13,7 @@ final class RenyiIntegral {
 
     private RenyiIntegral() {}
 
-    /** The orders at which others look: 1.1 to 10.9 by tenths, then 12 to 63. */
+    /** The orders of other accountants: 1.1 to 10.9 in steps of 0.1, then 12 to 63. */
     static double[] tenths() {
         return DoubleStream.concat(
                         IntStream.rangeClosed(11, 109).mapToDouble(tenth -> tenth / 10.0),

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunSettingsTest {
 
     @Test
-    void aFileChangesWhatItNamesAndSurvivesTheWayThroughJson() {
+    void aFileOverridesOnlyItsSettingsAndRoundTripsThroughJson() {
         RunSettings run = RunSettings.fromJson("{\"mode\": \"sync\", \"image\": {\"labels\": [0, 1, 4]}}");
 
         assertThat(run).isEqualTo(DEFAULT.with("mode", FoldMode.SYNC).with("image.labels", List.of(0, 1, 4)));
@@ -60,7 +60,7 @@ class RunSettingsTest {
             {} {}                              | The run file is not valid JSON
             []                                 | The run file is not a JSON object
             """)
-    void refusesAWrongFileWithASentence(String json, String sentence) {
+    void refusesAnInvalidFileWithAClearMessage(String json, String sentence) {
         assertThatThrownBy(() -> RunSettings.fromJson(json))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(sentence);

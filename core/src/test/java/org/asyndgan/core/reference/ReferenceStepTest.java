@@ -98,7 +98,7 @@ class ReferenceStepTest {
     }
 
     @Test
-    void aSiteSaysWhichLayerLeftTheFiniteNumbersFirst(@TempDir Path root) {
+    void aSiteReportsTheFirstNonFiniteLayer(@TempDir Path root) {
         Site site = site(TinySites.in(root, "a").get(0), 10);
         try (Network d = site.network()) {
             // model.2.weight overflows: the logits and all gradients become NaN.
@@ -167,7 +167,7 @@ class ReferenceStepTest {
             loop.recover();
             loop.pollOnce();
             for (int step = 1; step <= STEPS; step++) {
-                // Drawn again, because the log's batches are rounded to 8 bits and the reference's are not.
+                // Generated again, because the log's batches are rounded to 8 bits and the reference's are not.
                 List<BatchId> open = sites.keySet().stream()
                         .flatMap(id -> generator.openOf(id).stream())
                         .toList();
@@ -247,7 +247,7 @@ class ReferenceStepTest {
         return SiteDataset.of(raw.site(), settings, samples);
     }
 
-    /** Tenfold convolutions: with the usual ones, maps this small are all but 0 and norms magnify rounding. */
+    /** Scales convolution weights by ten. Otherwise such small maps are almost 0, and norms magnify rounding errors. */
     private static void enlarge(Network network) {
         Map<String, FloatTensor> weights = StateDictionary.of(network.parameters());
         weights.replaceAll((name, tensor) -> tensor.rank() == 4 ? tensor.times(10) : tensor);

@@ -50,7 +50,7 @@ class AveragedPredictionTest {
     }
 
     @Test
-    void flipsKeepRowsRows() {
+    void flipsDoNotTranspose() {
         assertThat(Augmentation.DIHEDRAL.flips())
                 .containsExactly(Dihedral.IDENTITY, new Dihedral(2), Dihedral.LEFT_RIGHT, Dihedral.UP_DOWN);
         assertThat(Augmentation.MIRROR.flips()).containsExactly(Dihedral.IDENTITY, Dihedral.LEFT_RIGHT);

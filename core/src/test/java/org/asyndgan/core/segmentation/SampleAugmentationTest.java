@@ -29,7 +29,7 @@ class SampleAugmentationTest {
 
     @ParameterizedTest
     @EnumSource(value = Kind.class, mode = EnumSource.Mode.EXCLUDE, names = "DROP_CHANNEL")
-    void changesEachPairInItsShareOfTheTimes(Kind kind) {
+    void augmentsWithTheGivenProbability(Kind kind) {
         Change usual = SampleAugmentation.STRONG.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 0.25)));
         TrainingSample pair = pair();
@@ -42,7 +42,7 @@ class SampleAugmentationTest {
                 assertThat(shown.labels()).isEqualTo(pair.labels());
             }
         }
-        // 100 of 400 coins, within four standard deviations of 8.7; pixels hardly longer may change nothing.
+        // 100 of 400 trials, within four standard deviations of 8.7; very slight downsampling may change nothing.
         assertThat(changed).isBetween(kind == Kind.LOW_RESOLUTION ? 50 : 65, 135);
     }
 
@@ -65,7 +65,7 @@ class SampleAugmentationTest {
     }
 
     @Test
-    void comesToTheSamePairFromTheSameRandomNumbers() {
+    void isDeterministicForASeed() {
         TrainingSample pair = pair();
 
         TrainingSample first = SampleAugmentation.STRONG.of(pair, new SplittableRandom(5));
@@ -86,7 +86,7 @@ class SampleAugmentationTest {
     }
 
     @Test
-    void blurSpreadsAPointByItsDeviationAndLosesNothing() {
+    void blurHasTheGivenDeviationAndPreservesTheSum() {
         int side = 33;
         float[] values = new float[side * side];
         values[side / 2 * side + side / 2] = 1;
@@ -120,7 +120,7 @@ class SampleAugmentationTest {
     }
 
     @Test
-    void coarsePixelsAreReadAtTheNearestAndInterpolated() {
+    void lowResolutionDownsamplesByNearestNeighbourAndInterpolates() {
         float[] line = {0, 1, 2, 3};
 
         transform(line, 1, 4, sample -> sample.coarsen(1, 2));
@@ -149,7 +149,7 @@ class SampleAugmentationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stronger", "rotate", "rotate=15", "rotate=15@x", "spin=3@0.2", "rotate=15@0.2,"})
-    void saysWhatItCannotRead(String text) {
+    void reportsInvalidSyntax(String text) {
         assertThatThrownBy(() -> SampleAugmentation.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll(text, SampleAugmentation.STRONG.toString());
@@ -188,7 +188,7 @@ class SampleAugmentationTest {
     }
 
     @Test
-    void refusesPixelsThatAreNoLongerThanTheImagesOwn() {
+    void refusesADownsamplingFactorOfAtMostOne() {
         assertThatThrownBy(() -> SampleAugmentation.parse("low-resolution=0.5@0.2"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
@@ -197,7 +197,7 @@ class SampleAugmentationTest {
 
     @ParameterizedTest
     @CsvSource({"rotate, 181.0, 0.2, 180.0", "shift, 0.0, 0.2, 1.0", "shift, NaN, 0.2, 1.0", "blur, 1.0, 1.5, 32.0"})
-    void refusesWhatLeavesNothingOfAnImage(String kind, double most, double share, double limit) {
+    void refusesSettingsThatEraseTheImage(String kind, double most, double share, double limit) {
         String usual = SampleAugmentation.STRONG
                 .changes()
                 .get(Kind.valueOf(kind.toUpperCase(java.util.Locale.ROOT)))

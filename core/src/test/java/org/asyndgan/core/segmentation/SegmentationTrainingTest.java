@@ -38,7 +38,7 @@ class SegmentationTrainingTest {
     private static final List<TrainingSample> MISLEADING = List.of(pair(1, 0), pair(0.9f, 0), pair(0.8f, 0));
 
     @Test
-    void showsEveryPairEquallyOftenAndRealOnesAboutHalfOfTheTime() {
+    void showsEverySampleEquallyOftenAndRealOnesAboutHalfOfTheTime() {
         Map<Float, Integer> shown = new TreeMap<>();
         var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
                 .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
@@ -47,7 +47,7 @@ class SegmentationTrainingTest {
 
         finish(training);
 
-        // 120 steps of 4 are 80 rounds of 3 synthetic pairs and 3 times the real one.
+        // 120 steps of 4 are 80 rounds of 3 synthetic samples and 3 times the real one.
         assertThat(shown).isEqualTo(Map.of(1f, 80, 0.9f, 80, 0.8f, 80, 0.5f, 240));
     }
 
@@ -90,7 +90,7 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void endsWithTheLastWeightsWithoutValidationPairs() {
+    void endsWithTheLastWeightsWithoutValidationSamples() {
         SegmentationTraining training = misled(RUN, List.of());
 
         assertThat(finish(training)).isEmpty();
@@ -100,7 +100,7 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void endsWithTheWeightsThatDidBestOnTheValidationPairs() {
+    void endsWithTheWeightsThatDidBestOnTheValidationSamples() {
         SegmentationTraining training = misled(RUN, RIGHT);
 
         assertThat(finish(training)).isEqualTo(Map.of(50L, 1.0, 100L, 0.0, 120L, 0.0));
@@ -110,7 +110,7 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void comesToTheSameWeightsFromASnapshotOfAnyStep() {
+    void givesTheSameWeightsFromASnapshotOfAnyStep() {
         RunSettings run = RUN.with("segmentation.augmentation", "shift=0.08@0.5,gamma=0.25@1");
         for (List<TrainingSample> validation : List.of(RIGHT, List.<TrainingSample>of())) {
             SegmentationTraining undisturbed = misled(run, validation);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class TiledPredictionTest {
 
     @Test
-    void isThatOfTheWholeWhereTheNetworkLooksAtOnePixel() {
+    void matchesUntiledPredictionForAPointwiseNetwork() {
         float[] values = new float[13 * 21];
         for (int i = 0; i < values.length; i++) {
             values[i] = (float) Math.sin(i);

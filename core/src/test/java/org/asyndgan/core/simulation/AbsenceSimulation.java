@@ -19,7 +19,7 @@ import org.asyndgan.core.protocol.SiteManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sites that are slow, away or gone for good. */
+/** Sites that are slow, temporarily absent or permanently gone. */
 class AbsenceSimulation {
 
     private static final long STEPS = 25;
@@ -75,7 +75,7 @@ class AbsenceSimulation {
     }
 
     @Test
-    void aRunGoesOnWithoutASiteWhenToldTo() {
+    void aRunContinuesWithoutASiteOnRequest() {
         SimulatedRun simulated = withoutMercyFromStep3(SYNC.with("quorum", 2));
 
         simulated.startGenerator(MERCY);
@@ -110,7 +110,7 @@ class AbsenceSimulation {
     }
 
     @Test
-    void aSiteThatReturnsWithDifferentialPrivacyGivesTheReleaseNone() {
+    void aSiteThatEnablesDifferentialPrivacyLateGivesTheDataSetNoBound() {
         SimulatedRun simulated = started(SYNC);
         simulated.runTo(3);
 

@@ -77,11 +77,11 @@ class CrashSimulation {
     }
 
     /**
-     * A site may publish more masks, or others under ids that it has, at any time; the generator that dies then, once more or
-     * for the first time, draws what it would have drawn.
+     * A site may publish more masks or replace some at any time. A generator that crashes afterwards must still
+     * generate the same batches.
      */
     @Test
-    void drawsFromTheMasksThatASiteJoinedWithWhateverItSharesLater() {
+    void usesTheMasksThatASiteJoinedWithDespiteLaterChanges() {
         RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
         long undisturbed = run(-1, settings, false).generator().checksum();
 

@@ -2,7 +2,7 @@ package org.asyndgan.core.simulation;
 
 import java.util.concurrent.Executor;
 
-/** Writes, unless the next write is to fail: then it throws, before or after it took effect, as a crash of who writes. */
+/** Simulates a crash by throwing before or after a write takes effect. */
 public final class FailingWriter implements Executor {
 
     private Fault next = Fault.NONE;

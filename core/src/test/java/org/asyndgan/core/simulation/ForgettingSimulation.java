@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Logs that no longer reach back, and disks that take no snapshot. */
+/** Expired log records and failing snapshots. */
 class ForgettingSimulation {
 
     private static final long STEPS = 25;
@@ -52,7 +52,7 @@ class ForgettingSimulation {
 
     @ParameterizedTest
     @EnumSource(FoldMode.class)
-    void aGeneratorThatWasStoppedForLongerThanTheRetentionGoesOnAndLosesNoStep(FoldMode mode) {
+    void aGeneratorThatWasStoppedForLongerThanTheRetentionContinuesAndLosesNoStep(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode));
         simulated.loop().snapshot();
         simulated.turnAWhile(() -> {});
@@ -67,7 +67,7 @@ class ForgettingSimulation {
 
     @ParameterizedTest
     @EnumSource(FoldMode.class)
-    void aSiteThatWasAwayForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
+    void aSiteThatWasOfflineForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode).with("steps", 200));
         simulated.kill(MERCY);
         simulated.turnAWhile(simulated.loop()::pollOnce);
@@ -108,7 +108,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void theGeneratorGoesOnFromItsSnapshotUnderANewNumber() {
+    void theGeneratorResumesFromItsSnapshotInANewEpoch() {
         runTo13WithASnapshotAt10(RUN);
         List<BatchId> before = simulated.folded();
 
@@ -121,7 +121,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void aSiteWhoseJoiningWasLostJoinsAgainWithTodaysMasksAndNewNumbers() {
+    void aSiteWhoseJoinWasLostRejoinsWithCurrentMasksAndNewSequenceNumbers() {
         create(RUN.with("steps", 40).with("quorum", 1));
         simulated.startSite(MERCY);
         simulated.startGenerator();
@@ -158,7 +158,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void aGeneratorThatForgotWhatItBeganWithIsToldSo() {
+    void reportsAGeneratorWithOtherInitialWeights() {
         runTo13WithASnapshotAt10(RUN);
         simulated.generateBy(() -> new LinearNetwork(2, 1, 0.3f, -0.1f));
 
@@ -199,7 +199,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void withoutASnapshotThereIsNothingToGoOnFrom() {
+    void cannotResumeWithoutASnapshot() {
         create(RUN);
         simulated.generatorSnapshots().fill(true);
         simulated.startAll().runTo(3);

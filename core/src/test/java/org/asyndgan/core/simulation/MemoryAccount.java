@@ -9,7 +9,7 @@ import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.PrivacyAccount;
 
-/** An account that survives its site, with coins that are no secret. */
+/** An in-memory account that survives a crash of its site, with a fixed random key. */
 public final class MemoryAccount implements PrivacyAccount {
 
     private final Set<InputHashChain> charged = new HashSet<>();

@@ -16,7 +16,7 @@ public final class MemorySnapshots implements SnapshotStore {
     private Snapshot<String> latest;
     private boolean full;
 
-    /** From now on the disk is full, or is not any more. */
+    /** Sets whether the disk is full. */
     public void fill(boolean isFull) {
         full = isFull;
     }

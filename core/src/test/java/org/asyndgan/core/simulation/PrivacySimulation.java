@@ -34,7 +34,7 @@ class PrivacySimulation {
 
     /** Killed between charge and answer, too: the batch is read again, costs nothing and gets the same bits. */
     @Test
-    void aKilledSiteRepeatsItsStepsToTheBitAndPaysForNoneTwice() {
+    void aKilledSiteRepeatsItsStepsBitForBitAndPaysForNoneTwice() {
         RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
         Map<SiteId, MemoryAccount> accounts = new TreeMap<>();
         long undisturbed = run(-1, settings, accounts, false).generator().checksum();
@@ -68,7 +68,7 @@ class PrivacySimulation {
     }
 
     @Test
-    void aSiteWhoseBudgetIsSpentLeavesAndTheRunGoesOn() {
+    void aSiteWhoseBudgetIsSpentLeavesAndTheRunContinues() {
         SimulatedRun simulated = new SimulatedRun(SimulatedRun.settings(STEPS, FoldMode.SYNC), folders, 1);
         SiteId mercy = new SiteId("mercy");
         MemoryAccount account = new MemoryAccount(simulated.images(mercy), 7);

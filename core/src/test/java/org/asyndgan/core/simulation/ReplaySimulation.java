@@ -40,7 +40,7 @@ class ReplaySimulation {
     }
 
     @Test
-    void theSameEngineComesToTheSameBits() {
+    void theSameEngineGivesTheSameBits() {
         long weights = simulated.generator().checksum();
 
         assertThat(replay())
@@ -48,7 +48,7 @@ class ReplaySimulation {
         assertThat(simulated.audit()).isEqualTo(new RunAudit(20, 40, 40, 0, 0, 0, 0, weights, true));
     }
 
-    /** An engine that rounds otherwise, as far as one weight shows it. */
+    /** Simulates an engine that rounds differently by changing one weight. */
     @Test
     void anotherEngineDoesNot() {
         simulated.generateBy(() -> new LinearNetwork(2, 1, Math.nextUp(0.3f), -0.2f));
@@ -57,7 +57,7 @@ class ReplaySimulation {
     }
 
     @Test
-    void bothGoBackAsFarAsTheJournalDoes() {
+    void replayAndAuditFollowARollbackInTheJournal() {
         long weights = simulated.generator().checksum();
         simulated.log.journal().deleteBefore(6);
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A generator that keeps the passes of open batches beside one that repeats them. */
+/** Compares a generator that caches the forward passes of open batches with one that recomputes them. */
 class SavedPassSimulation {
 
     private static final int SCHEDULES = 5;
@@ -41,7 +41,7 @@ class SavedPassSimulation {
 
     /** Passes of one batch and of two, whose answers may come one by one. */
     @Test
-    void comesToTheSameBits() {
+    void givesTheSameBits() {
         for (int seed = 0; seed < SCHEDULES; seed++) {
             long repeating = run(seed, SETTINGS, false, false).generator().checksum();
             int all = passes;
@@ -54,7 +54,7 @@ class SavedPassSimulation {
     }
 
     @Test
-    void evaluatesEachBatchOnceWhereItHasAPassOfItsOwn() {
+    void evaluatesEachBatchOnceIfItHasAPassOfItsOwn() {
         SimulatedRun simulated = run(0, SETTINGS.with("batchSize", SETTINGS.rowsPerPass()), true, false);
 
         int batches = simulated.log.journal().all().stream()

@@ -38,7 +38,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 
-/** A generator and some sites on a {@link MemoryLog}. Each can die and come back at any moment, on a clock that a test moves. */
+/** A generator and sites on a {@link MemoryLog} and a simulated clock. Each can crash and restart at any time. */
 public final class SimulatedRun {
 
     private static final int SIZE = 8;
@@ -78,12 +78,12 @@ public final class SimulatedRun {
                 .with(Map.of("discriminator.kind", "PATCH", "discriminator.learningRate", 0.02));
     }
 
-    /** Has a site's D trained under differential privacy from its next start on, with this account. */
+    /** Enables differential privacy with this account at the site's next start. */
     public void makePrivate(SiteId site, PrivacyAccount account) {
         accounts.put(site, account);
     }
 
-    /** Has the generator be another network, from its next start on. */
+    /** Replaces the generator's network at its next start. */
     public void generateBy(Supplier<Network> generators) {
         network = generators;
     }
@@ -102,7 +102,7 @@ public final class SimulatedRun {
         return this;
     }
 
-    /** Starts the generator, or lets it die and start again from snapshot and log. */
+    /** Starts the generator, or restarts it from its snapshot and the log. */
     public void startGenerator(SiteId... without) {
         startGenerator(run, generatorSnapshots, without);
     }
@@ -122,7 +122,7 @@ public final class SimulatedRun {
         return new CentralGenerator(settings, initial, new Momentum(initial.parameters()));
     }
 
-    /** Starts a site, or lets it die and start again from snapshot and log. */
+    /** Starts a site, or restarts it from its snapshot and the log. */
     public void startSite(SiteId site) {
         LinearNetwork linear = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f).asDiscriminator();
         byte[] secret = LocalSite.secretOf(3, site);
@@ -154,12 +154,12 @@ public final class SimulatedRun {
         sites.get(site).recover();
     }
 
-    /** Lets a site die without a word. */
+    /** Kills a site without notifying the generator. */
     public void kill(SiteId site) {
         sites.remove(site);
     }
 
-    /** Has a site publish one mask more, and something else under the first id that it has published. */
+    /** Makes a site publish an additional mask and replace its first one. */
     public void shareOtherMasks(SiteId site) {
         LabelMap blank = LabelMap.of(SIZE, SIZE, 2, new byte[SIZE * SIZE]);
         MemoryTopic<SharedMask> masks = log.of(site).masks;
@@ -180,7 +180,7 @@ public final class SimulatedRun {
         return siteSnapshots.get(site);
     }
 
-    /** All take their turns until the generator has come so far. */
+    /** Polls all workers until the generator reaches a step. */
     public void runTo(long step) {
         for (int turn = 0; generator.version().step() < step; turn++) {
             assertThat(turn).as("turns at %s", generator.version()).isLessThan(20_000);

@@ -32,7 +32,7 @@ class SyntheticDatasetSimulation {
     }
 
     @Test
-    void losesNoPairInACrashAndRepeatsThemToTheBit() {
+    void losesNoSampleInACrashAndRepeatsThemBitForBit() {
         RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
         List<SyntheticSample> undisturbed = publishSamples(run(-1, settings, false));
 

@@ -16,14 +16,14 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 
-/** Folders of a few 8 x 8 images with squares in them, one folder a site. */
+/** One folder per site, with a few 8 x 8 images of squares. */
 public final class TinySites {
 
     private static final int SIZE = 8;
 
     private TinySites() {}
 
-    /** Site {@code i} gets {@code 5 + 3 i} pairs, every fifth of them for testing. */
+    /** Site {@code i} gets {@code 5 + 3 i} cases, every fifth of them for testing. */
     public static List<Path> in(Path root, String... names) {
         List<Path> folders = new ArrayList<>();
         for (int i = 0; i < names.length; i++) {
@@ -32,7 +32,7 @@ public final class TinySites {
         return folders;
     }
 
-    /** One of the folders as a site reads it, with images of so many pixels a side. */
+    /** Loads one site's folder at the given image size. */
     public static SiteDataset read(Path folder, int size) {
         return SiteDataset.load(
                 SiteFolder.open(folder), new ClassTable(List.of(0, 255)), DatasetSettings.resized(size, Modality.GREY));

@@ -11,9 +11,9 @@ import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.SavedPass;
 
 /**
- * A network that tells the input of every forward pass.
+ * A network that reports the input of every forward pass.
  *
- * @param keepsPasses whether it may, as a network with memory to spare
+ * @param keepsPasses whether it can save forward passes
  */
 public record WatchedNetwork(Network network, Consumer<FloatTensor> inputs, boolean keepsPasses) implements Network {
 

@@ -92,7 +92,7 @@ class CopyAlarmTest {
     }
 
     @Test
-    void goesOnAndStatesTheFirstAlarmIfAlarmsAreOnlyReported() {
+    void continuesAndStatesTheFirstAlarmIfAlarmsAreOnlyReported() {
         send(site.real(3), site.real(2));
 
         run(Mode.REPORT);

@@ -66,7 +66,7 @@ class CopyCheckTest {
 
     @ParameterizedTest
     @CsvSource({"32, 1", "96, 1", "128, 3"})
-    void findsATurnedCopyAtAnySizeIfTheRunTurnsImages(int size, int channels) {
+    void findsARotatedCopyAtAnySizeIfTheRunRotatesImages(int size, int channels) {
         RunSettings run = RUN.with(Map.of(
                 "image.size",
                 size,
@@ -233,7 +233,7 @@ class CopyCheckTest {
     }
 
     @Test
-    void raisesTheThresholdWhereDifferentPatientsAreAlike() {
+    void raisesTheThresholdIfDifferentPatientsAreAlike() {
         TexturedSite alike = TexturedSite.of(RUN, slices(1, 16));
         List<String> different = IntStream.range(0, 16).mapToObj(i -> "p" + i).toList();
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class DiscriminatorAugmentationTest {
 
-    /** The brain with 4,000 and 12,000 steps, of 910 slices of four sites: the former lost by it, the latter gained. */
+    /** On 910 brain slices of four sites, augmentation hurt with 4,000 steps and helped with 12,000. */
     @Test
-    void isWorthItWhereEachImageIsSeenOften() {
+    void isRecommendedIfEachImageIsSeenOften() {
         assertThat(DiscriminatorAugmentation.helps(4_000 * 4 / 910.0)).isFalse();
         assertThat(DiscriminatorAugmentation.helps(12_000 * 4 / 910.0)).isTrue();
     }
@@ -29,7 +29,7 @@ class DiscriminatorAugmentationTest {
 
     /** ⟨A(ŷ + u) - A(ŷ), v⟩ = ⟨u, Aᵀv⟩ for every sampled image transform A. */
     @Test
-    void carriesAGradientBackToWhereItsPixelsCameFrom() {
+    void backwardIsTheAdjointOfForward() {
         FloatTensor images = random(1, ROWS, 3, SIDE, SIDE);
         FloatTensor u = random(2, ROWS, 3, SIDE, SIDE);
         FloatTensor v = random(3, ROWS, 3, SIDE, SIDE);
@@ -73,7 +73,7 @@ class DiscriminatorAugmentationTest {
     }
 
     @Test
-    void showsFewImagesTwiceInTheSameWay() {
+    void rarelyRepeatsATransform() {
         FloatTensor one = random(5, 1, 1, SIDE, SIDE);
         FloatTensor same = FloatTensor.concatRows(
                 IntStream.range(0, ROWS).mapToObj(row -> one).toList());
@@ -89,7 +89,7 @@ class DiscriminatorAugmentationTest {
     }
 
     @Test
-    void leavesImagesAloneUnlessAskedFor() {
+    void leavesImagesUnchangedByDefault() {
         FloatTensor images = random(6, 2, 1, SIDE, SIDE);
 
         assertThat(shown(PLAIN, images).tensors().get(DiscriminatorBatch.IMAGE)).isEqualTo(images);

@@ -56,7 +56,7 @@ class DpSgdStepTest {
 
     /** The linear network is nearly right about real images, so none of its gradients is clipped; all of the other's are. */
     @Test
-    void isHalfTheMeanOfTheGradientsOneByOneEachClipped() {
+    void isHalfTheMeanOfTheClippedPerSampleGradients() {
         try (Network steep = network()) {
             for (Network network : List.of(steep, new LinearNetwork(3, 1, 0.9f, 0.9f, 0.05f).asDiscriminator())) {
                 List<float[]> each =
@@ -88,7 +88,7 @@ class DpSgdStepTest {
     }
 
     @Test
-    void aUnitWhoseGradientIsNotFiniteCountsAsNothing() {
+    void aNonFiniteGradientCountsAsZero() {
         try (Network network = network()) {
             var broken = new TrainingSample(
                     all.get(0).image().times(Double.NaN), all.get(0).labels());
@@ -111,7 +111,7 @@ class DpSgdStepTest {
     }
 
     @Test
-    void passesAreAsManyHoweverManyUnitsAreDrawn() {
+    void theNumberOfPassesIsIndependentOfTheSampleSize() {
         for (int drawn = 0; drawn <= 4; drawn++) {
             AtomicInteger passes = new AtomicInteger();
             try (Network network = new WatchedNetwork(network(), input -> passes.incrementAndGet())) {
@@ -123,14 +123,17 @@ class DpSgdStepTest {
 
     /** q = 8/500: mean 8, standard deviation 2.8. More than 24 of Binomial(500, 0.016) has 8.8e-7, more than 23 2.9e-6. */
     @Test
-    void fillsUpToWhatIsHardlyEverExceeded() {
+    void padsToASizeThatIsRarelyExceeded() {
         assertThat(training(images(500), 8, 1).rows()).isEqualTo(24);
         assertThat(training(images(500), 500, 1).rows()).isEqualTo(500);
     }
 
-    /** Each unit with probability 1/2, at most one view of it, 2000 times but for five standard deviations of 22. */
+    /**
+     * 2000 trials sample each unit with probability 1/2, at most one view each; the tolerance is five standard
+     * deviations of 22.
+     */
     @Test
-    void drawsEachUnitByACoinOfItsOwn() {
+    void samplesEachUnitIndependently() {
         DpSgdStep half = half(
                 RUN,
                 new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(),
@@ -155,7 +158,7 @@ class DpSgdStepTest {
 
     /** With the same random stream, a unit must yield the same sample at a lower rate as at rate 1. */
     @Test
-    void whatAUnitGivesDoesNotDependOnWhichOthersAreDrawn() {
+    void aUnitsSampleDoesNotDependOnTheOtherSampledUnits() {
         for (int seed = 0; seed < 50; seed++) {
             List<FloatTensor> whole = drawn(UNITS.size(), seed);
             assertThat(whole).hasSize(UNITS.size());
@@ -175,9 +178,9 @@ class DpSgdStepTest {
     }
 
     /**
-     * After a topic was reset a site may answer two batches with one step number, from two states. With coins that follow
-     * from the number the noise would cancel in the difference of the two, and what is left is the raw gradients'; with
-     * coins that follow from the history both noises stay: √2 σ C / B = 2.12.
+     * After a topic reset, a site may answer two batches with the same step number from different states. Noise derived
+     * from the number would cancel in their difference and reveal the raw gradients. Noise derived from the history
+     * does not cancel: √2 σ C / B = 2.12.
      */
     @Test
     void twoAnswersToOneStepNumberDoNotSubtractToARawGradient() {

@@ -24,7 +24,7 @@ class InputHashChainTest {
     }
 
     @Test
-    void tellsApartWhateverAStepDependsOn() {
+    void changesWithEveryInputOfAStep() {
         assertThat(BEGINNING.then(batch(1, 0.5f)))
                 .isNotEqualTo(BEGINNING.then(batch(2, 0.5f)))
                 .isNotEqualTo(BEGINNING.then(batch(1, Math.nextUp(0.5f))))

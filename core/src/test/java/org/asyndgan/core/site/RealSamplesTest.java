@@ -43,14 +43,14 @@ class RealSamplesTest {
     }
 
     @Test
-    void noneIsTwiceInAStepThatIsNotLargerThanTheSite() {
+    void samplesWithoutReplacementIfTheSiteIsLargeEnough() {
         assertThat(images(own(masks.count()).at(0))).doesNotHaveDuplicates();
         assertThat(own(masks.count() + 2).at(0)).hasSize(masks.count() + 2);
     }
 
     /** n masks, 2 per step, 1000 steps: each is used 2000 / n times, within five standard deviations. */
     @Test
-    void eachIsAsLikelyAsAnother() {
+    void samplesUniformly() {
         RealSamples own = own(2);
         Map<FloatTensor, Integer> counts = new HashMap<>();
         for (long step = 0; step < 1000; step++) {

@@ -53,7 +53,7 @@ class SiteDiscriminatorTest {
     }
 
     @Test
-    void refusesABatchOfOneWhereTheRunHasFour() {
+    void refusesABatchOfOneIfTheRunHasFour() {
         discriminator = site.discriminator(RUN.with("batchSize", 4));
 
         assertThat(refusal(site.batch(0))).endsWith("but the run's are [4, 1, 8, 8]");
@@ -131,9 +131,9 @@ class SiteDiscriminatorTest {
         }
     }
 
-    /** The loss is a square of the images, so that central differences are exact; D does not move. */
+    /** The loss is quadratic in the images, so central differences are exact; D is not updated. */
     @Test
-    void answersWithTheGradientOfTheImagesAsTheyWereNotAsTheyWereShown() {
+    void returnsTheGradientOfTheUnaugmentedImages() {
         for (int pixel = 0; pixel < 64; pixel += 9) {
             for (int before = 0; before < 8; before++) {
                 double up = answerAfter(before, pixel, 0.5f).report().adversarialLoss();
@@ -146,7 +146,7 @@ class SiteDiscriminatorTest {
     }
 
     @Test
-    void learnsFromImagesAsTheyWereShown() {
+    void learnsFromAugmentedImages() {
         SiteDiscriminator changed = site.discriminator(RUN.with("discriminator.augmented", true));
         for (int step = 0; step < 8; step++) {
             changed.answer(site.batch(step));
@@ -158,7 +158,7 @@ class SiteDiscriminatorTest {
 
     /** With the default network, which must keep no state of the early pass. */
     @Test
-    void comesToTheSameBitsWhetherItLearnsAheadOrNot(@TempDir Path root) {
+    void givesTheSameBitsWhetherItLearnsAheadOrNot(@TempDir Path root) {
         RunSettings run = RunSettings.DEFAULT.with("image.size", 16).with("discriminator.width", 4);
         SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 16);
         try (LocalSite early = LocalSite.of(run, dataset);

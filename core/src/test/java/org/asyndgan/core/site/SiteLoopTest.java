@@ -51,7 +51,7 @@ class SiteLoopTest {
     }
 
     @Test
-    void keepsWhatRealImagesDecideToTheSite() {
+    void withholdsScoresOfRealImages() {
         draw(1);
         drain(start());
 
@@ -66,7 +66,7 @@ class SiteLoopTest {
     }
 
     @Test
-    void sendsItWhereTheSiteSaysSoButNeverUnderPrivacy() {
+    void sendsScoresOnRequestButNeverUnderDifferentialPrivacy() {
         sendsRealScores = true;
         draw(1);
         drain(start());
@@ -77,7 +77,7 @@ class SiteLoopTest {
     }
 
     @Test
-    void goesOnWhereItWasAfterALeave() {
+    void resumesAfterLeaving() {
         SiteLoop loop = start();
         draw(2);
         loop.pollOnce();
@@ -96,7 +96,7 @@ class SiteLoopTest {
 
     /** The first snapshot is saved after the first batch. */
     @Test
-    void replaysOneBatchATurnAndCanStopBetweenTwo() {
+    void replaysOneBatchPerPollAndCanStopInBetween() {
         draw(5);
         drain(start());
         float[] undisturbed = TinySite.weights(discriminator);
@@ -114,7 +114,7 @@ class SiteLoopTest {
     }
 
     @Test
-    void refusesAnUnsoundBatchAndAnUnreadableRecordOnceAndFreeOfCharge() {
+    void refusesAnInvalidBatchAndAnUnreadableRecordOnceAndFreeOfCharge() {
         account = Optional.of(new MemoryAccount(4, 2));
         draw(1);
         log.batches.add(new SiteInbox.Received(site.batch(10), 1));
@@ -148,7 +148,7 @@ class SiteLoopTest {
     }
 
     @Test
-    void comesOutOfAReplayThatRetentionOvertakes() {
+    void recoversIfRecordsExpireDuringAReplay() {
         account = Optional.of(new MemoryAccount(4, 100));
         draw(6);
         drain(start());

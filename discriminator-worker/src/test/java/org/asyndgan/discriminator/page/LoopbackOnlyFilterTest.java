@@ -19,7 +19,7 @@ class LoopbackOnlyFilterTest {
         "/files/1.png, false",
         "/health/../api/site, false"
     })
-    void anotherMachineGetsHealthAndMetricsAlone(String path, boolean isOpen) {
+    void anotherMachineGetsOnlyHealthAndMetrics(String path, boolean isOpen) {
         HttpRequest<?> request = new HttpRequestWrapper<Object>(HttpRequest.GET(path)) {
             @Override
             public InetSocketAddress getRemoteAddress() {

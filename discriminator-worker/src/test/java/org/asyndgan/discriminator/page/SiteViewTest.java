@@ -32,7 +32,7 @@ class SiteViewTest {
     private final SharedMasks masks = masks();
 
     @Test
-    void countsWhatWasJudged() {
+    void countsAnsweredBatches() {
         opened();
         answer(1, 4);
         answer(2, 4);
@@ -61,7 +61,7 @@ class SiteViewTest {
     }
 
     @Test
-    void holdsTheBatchesThatPagesWereToldOfAndFewOthers() {
+    void keepsBatchesAnnouncedToPagesAndFewOthers() {
         opened();
         answer(1, 2);
         view.summary(NOW);
@@ -94,7 +94,7 @@ class SiteViewTest {
     }
 
     @Test
-    void tellsThePrivacyBudgetThatTheSiteStates() {
+    void reportsThePrivacyBudgetThatTheSiteStates() {
         opened();
         assertThat(view.summary(NOW).budget()).isNull();
 

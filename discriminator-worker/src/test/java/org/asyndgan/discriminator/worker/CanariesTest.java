@@ -43,11 +43,11 @@ import org.asyndgan.nn.network.Parameters;
 import org.junit.jupiter.api.Test;
 
 /**
- * Does the noise that the accountant counts with reach the gradient? Canaries whose gradient has a parameter of its own each
- * are in by a fair coin; who is in is guessed from one noisy gradient.
+ * Checks that the noise that the accountant assumes reaches the gradient. Each canary affects one parameter and is
+ * included with probability 1/2; membership is guessed from one noisy gradient.
  *
- * <p>With sampling rate 1, σ = 2 and one step the accountant says ε = 2.17. The noise follows from the engine too, so both
- * tests leave room for any draw.
+ * <p>With sampling rate 1, σ = 2 and one step, the accountant gives ε = 2.17. The noise also depends on the engine, so
+ * the tolerances allow for any seed.
  */
 class CanariesTest {
 
@@ -62,12 +62,12 @@ class CanariesTest {
     private final boolean[] isIn = new boolean[CANARIES];
 
     @Test
-    void theBoundFromBelowStaysUnderWhatTheAccountantSays() {
+    void theEmpiricalLowerBoundIsBelowTheAccountantsEpsilon() {
         Trial trial = trial(1);
 
         assertThat(trial.claimed()).isBetween(2.1, 2.2);
         assertThat(trial.shown()).isLessThan(trial.claimed());
-        // 10,000 draws give σ with a standard error of 0.7 %.
+        // 10,000 samples give σ with a standard error of 0.7 %.
         assertThat(trial.noise()).isBetween(0.95 * NOISE, 1.05 * NOISE);
     }
 
@@ -115,7 +115,7 @@ class CanariesTest {
         return ones;
     }
 
-    /** Pairs whose first two pixels write down the canary's number; only of those that are in. */
+    /** Samples of the included canaries, whose first two pixels encode the canary's index. */
     private SharedMasks masks() {
         SplittableRandom coin = new SplittableRandom(7);
         List<TrainingSample> pairs = new ArrayList<>();
@@ -148,7 +148,7 @@ class CanariesTest {
      */
     private record Trial(double noise, double claimed, double shown) {}
 
-    /** A parameter for each canary, whose gradient it alone has; it is its own optimiser and never changes. */
+    /** Has one parameter per canary, which only that canary affects. It is its own optimiser and never changes. */
     private static final class CanaryNetwork implements Network, Optimizer {
 
         private static final int NONE = -1;

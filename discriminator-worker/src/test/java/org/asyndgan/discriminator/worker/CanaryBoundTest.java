@@ -18,7 +18,7 @@ class CanaryBoundTest {
         "1000, 100, 75, 1e-4, 0.673",
         "100000, 1510, 1439, 1e-5, 2.675"
     })
-    void findsWhatThePaperPrints(int canaries, int guesses, int right, double delta, double epsilon) {
+    void matchesThePapersValues(int canaries, int guesses, int right, double delta, double epsilon) {
         assertThat(CanaryBound.epsilon(canaries, guesses, right, delta, 0.05)).isCloseTo(epsilon, within(1e-3));
     }
 
@@ -29,7 +29,7 @@ class CanaryBoundTest {
 
     /** All of r right: q^r = 0.05 at q = 0.05^(1/r), so e^ε = q / (1 - q); r = 10 gives q = 0.7411, ε = 1.051. */
     @Test
-    void allRightRefutesByTheirNumber() {
+    void theBoundForAllCorrectGuessesDependsOnTheirNumber() {
         assertThat(CanaryBound.epsilon(10, 10, 10, 0, 0.05)).isCloseTo(1.051, within(1e-3));
     }
 

@@ -28,7 +28,7 @@ class DryRunTest {
     Path folder;
 
     @Test
-    void saysWhatIsSentBesideWhatIsUsual() {
+    void listsOptionalDisclosures() {
         String summary = run(Map.of("asyndgan.site.send-real-scores", true));
 
         assertThat(summary)
@@ -80,7 +80,7 @@ class DryRunTest {
     }
 
     @Test
-    void refusesAFolderThatHoldsSomething() throws IOException {
+    void refusesANonEmptyFolder() throws IOException {
         Path there = Files.createDirectories(folder.resolve("leaves"));
         Files.writeString(there.resolve("older.png"), "");
 
@@ -90,7 +90,7 @@ class DryRunTest {
     }
 
     @Test
-    void saysThatTheFolderCannotBeWritten() throws IOException {
+    void reportsThatTheFolderCannotBeWritten() throws IOException {
         Files.writeString(folder.resolve("leaves"), "in the way");
 
         assertThatThrownBy(() -> run(Map.of()))
@@ -126,7 +126,7 @@ class DryRunTest {
     }
 
     @Test
-    void saysThatBodyMasksOfPicturesCanShowText() {
+    void reportsThatBodyMasksOfPicturesCanShowText() {
         assertThat(run(Map.of(), Map.of("image.body", true)))
                 .contains("bright areas of the picture", "burned-in text")
                 .doesNotContain("the patient's outline");

@@ -36,7 +36,7 @@ class LedgerAccountTest {
     Path data;
 
     @Test
-    void protectsPatientsWhereAllAreNamed() {
+    void protectsPatientsIfAllAreNamed() {
         DpSgdSettings training = plan("run", 3, PATIENTS, null);
 
         assertThat(training.unit()).isEqualTo("patient");
@@ -44,7 +44,7 @@ class LedgerAccountTest {
     }
 
     @Test
-    void protectsImagesWhereNobodyIsNamedOrTheSiteSaysSo() {
+    void protectsImagesWithoutPatientIdsOrOnRequest() {
         assertThat(plan("run", 3).unit()).isEqualTo("image");
         assertThat(plan("run", 3).units()).hasSize(PAIRS);
         assertThat(plan("run", 3, PATIENTS, PrivacyUnit.IMAGE)).isEqualTo(plan("run", 3));
@@ -52,13 +52,13 @@ class LedgerAccountTest {
 
     /** 100 steps, a fiftieth and 64 more. */
     @Test
-    void takesTheNoiseThatTheBudgetAsksFor() {
+    void derivesTheNoiseFromTheBudget() {
         assertThat(plan("run", 3).noise())
                 .isEqualTo(new PrivacyPlan(2.0 / PAIRS, 3, 1e-5).noiseFor(166).orElseThrow());
     }
 
     @Test
-    void aLaterRunGetsWhatIsLeftAndIsRefusedWhenThatIsLittle() {
+    void aLaterRunGetsTheRemainingBudgetAndIsRefusedIfItIsTooSmall() {
         double first = plan("first", 3).noise();
         spend("first", 80);
 
@@ -70,7 +70,7 @@ class LedgerAccountTest {
     }
 
     @Test
-    void aRepeatedStepHasTheSameCoinsAndIsFree() {
+    void aRepeatedStepHasTheSameRandomNumbersAndIsFree() {
         double spent = spend("run", 2);
         long coin = coin();
 

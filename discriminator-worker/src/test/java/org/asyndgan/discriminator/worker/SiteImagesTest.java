@@ -83,7 +83,7 @@ class SiteImagesTest {
     }
 
     @Test
-    void matchesItsNamesToTheRunsAndSaysSoInTheDryRun() throws IOException {
+    void matchesItsNamesToTheRunsAndReportsItInTheDryRun() throws IOException {
         for (int i = 0; i < 2; i++) {
             Files.delete(folder.resolve("data/labels/doe-" + i + ".nii"));
             write("labels/doe-" + i + "/Lesion.nii", p -> distance(p) < 3 ? 1 : 0);
@@ -167,7 +167,7 @@ class SiteImagesTest {
     }
 
     @Test
-    void theDryRunSaysThatBodyMasksLeaveTheSite() throws IOException {
+    void theDryRunReportsThatBodyMasksLeaveTheSite() throws IOException {
         assertThat(dryRun(Map.of())).contains("BODY MASK", "--withhold-body").doesNotContain("doe-");
         assertThat(sharedClasses()).containsExactly(0, 1, 2);
     }

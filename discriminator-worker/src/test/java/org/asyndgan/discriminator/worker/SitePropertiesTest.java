@@ -38,7 +38,7 @@ class SitePropertiesTest {
         "privacy-epsilon=3 privacy-ledger=l privacy-unit=patient, needs the patient of every training image",
         "privacy-epsilon=3 privacy-ledger=l initial-weights=d.safetensors, There is no setting asyndgan.site.initial-weights"
     })
-    void refusesAPrivacyThatItWouldNotHave(String settings, String why) {
+    void refusesIneffectivePrivacySettings(String settings, String why) {
         Map<String, Object> all = new HashMap<>();
         for (String setting : (settings + " name=mercy data=../samples/nuclei/fluorescence-a").split(" ", -1)) {
             all.put("asyndgan.site." + setting.split("=", 2)[0], setting.split("=", 2)[1]);

@@ -107,7 +107,7 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Test
-    void aDeclineOfAJoinedRunSaysThatTheCentreDoesNotKnowIt() {
+    void aDeclineOfAJoinedRunReportsThatTheCentreDoesNotKnowIt() {
         SiteRuns runs = joined(OLD);
         runs.select(List.of(NEW, OLD));
 

@@ -22,7 +22,7 @@ class SiteSecretTest {
     Path state;
 
     @Test
-    void isDrawnOnceAndKept() {
+    void isGeneratedOnceAndKept() {
         byte[] first = SiteSecret.keptIn(state.resolve("new/one"));
 
         assertThat(SiteSecret.keptIn(state.resolve("new/one"))).isEqualTo(first).hasSize(32);
@@ -31,7 +31,7 @@ class SiteSecretTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void isForItsOwnerAlone() throws IOException {
+    void isOwnerOnly() throws IOException {
         SiteSecret.write(state, MERCY, LocalSite.secretOf(1, MERCY));
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SiteSecret.file(state, MERCY))))
@@ -39,7 +39,7 @@ class SiteSecretTest {
     }
 
     @Test
-    void refusesAFileThatIsCutOff() throws IOException {
+    void refusesAFileThatIsTruncated() throws IOException {
         Path file = Files.writeString(state.resolve("one"), "00ff");
 
         assertThatThrownBy(() -> SiteSecret.keptIn(file)).hasMessageContaining("64 hexadecimal digits");

@@ -34,7 +34,7 @@ class SiteTelemetryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void showsScoresOfRealImagesOnlyWhereTheSiteSendsThem(boolean sends) {
+    void showsScoresOfRealImagesOnlyIfTheSiteSendsThem(boolean sends) {
         BatchId batch = new BatchId(new SiteId("mercy"), 0);
         FloatTensor image = FloatTensor.of(new float[] {0.5f}, 1, 1, 1, 1);
 

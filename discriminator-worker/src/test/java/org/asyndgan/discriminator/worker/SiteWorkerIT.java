@@ -260,7 +260,7 @@ class SiteWorkerIT {
     }
 
     @Test
-    void pausesAtACopyUntilAPersonResumesAndThenGoesOnAfterIt() throws IOException {
+    void pausesAtACopyUntilAPersonResumesAndThenContinuesAfterIt() throws IOException {
         RunSettings run = open(RUN.with("name", "copied"));
         SiteDataset real = SiteDataset.load(
                 SiteFolder.open(folder.resolve("data")),
@@ -490,7 +490,7 @@ class SiteWorkerIT {
         String summary = DiscriminatorWorker.dryRun(
                 new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN), folder.resolve("leaves"));
         Topics topics = link.topics(open(RUN));
-        // The event is the last of what joining writes.
+        // The event is the last record that a joining site writes.
         start(privacy()).until(() -> !read(topics.events(MERCY)).isEmpty());
 
         assertThat(answers(RUN)).isEmpty();
@@ -574,7 +574,7 @@ class SiteWorkerIT {
         return run;
     }
 
-    /** Its condition is one mask an image. */
+    /** Its policy requires one mask per image. */
     private Started start(Map<String, Object> more) {
         StopSignal stop = new StopSignal();
         var arguments = new WorkerArguments(settings(more), Map.of(), run -> run.with("image.views", 1));

@@ -89,7 +89,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void aRunResumesWithoutItsFlagsIsReleasedOnceAndReplays() {
+    void aRunResumesWithoutItsFlagsPublishesOnceAndReplays() {
         mercy.holdAt = 2;
         Running site = site(mercy, Map.of("asyndgan.run", "one"), Map.of());
         Running first = generator("one", Map.of(SITES, "mercy"), TINY);
@@ -188,7 +188,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void aSecondGeneratorGoesOnWithoutASiteAndTheFirstEndsAsReplaced() {
+    void aSecondGeneratorContinuesWithoutASiteAndTheFirstEndsAsReplaced() {
         ScriptedSite gone = new ScriptedSite("gone");
         gone.holdAt = 1;
         Running stays = site(mercy, Map.of(), Map.of());
@@ -229,7 +229,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void aStopEndsALongReleaseAndLeavesTheRunOpen() {
+    void aStopInterruptsPublishingAndLeavesTheRunOpen() {
         Running site = site(mercy, Map.of(), Map.of());
         Map<String, Object> endless = new HashMap<>(TINY);
         endless.put("generator.samples", 1_000_000);
@@ -262,7 +262,7 @@ class GeneratorWorkerIT {
 
     @Test
     @Tag("long")
-    void workersWaitForARegistryThatIsAwayAtTheirStart() {
+    void workersWaitForAnUnavailableRegistryAtStartup() {
         stack.registry().stop();
         site(mercy, Map.of(), Map.of());
         Running generator = generator("one", Map.of(SITES, "mercy"), TINY);

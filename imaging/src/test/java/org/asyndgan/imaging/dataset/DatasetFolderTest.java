@@ -58,7 +58,7 @@ class DatasetFolderTest {
     }
 
     @Test
-    void takesASitesOwnManifestWhateverLiesAbove() {
+    void prefersASitesOwnManifest() {
         TestImages.site(root.resolve("mercy"), 2);
         TestImages.text(root.resolve("mercy/manifest.csv"), "file,split", "00.png,test", "01.png,train");
         manifest("invoice;amount", "7;12");
@@ -118,7 +118,7 @@ class DatasetFolderTest {
     }
 
     @Test
-    void holdsOutWholePatientsWhereNoSplitIsGiven() {
+    void holdsOutWholePatientsIfNoSplitIsGiven() {
         TestImages.site(root.resolve("mercy"), 7);
         manifest(
                 "file,site,patient",
@@ -146,7 +146,7 @@ class DatasetFolderTest {
     }
 
     @Test
-    void knowsSitesThatOnlyLendTestPairs() {
+    void recognisesTestOnlySites() {
         TestImages.site(root.resolve("mercy"), 1);
         TestImages.site(root.resolve("st-mary"), 1);
         manifest("file,site,split", "00.png,mercy,train", "00.png,st-mary,test");
@@ -157,7 +157,7 @@ class DatasetFolderTest {
     }
 
     @Test
-    void letsPatientsThatTrainStandInForTheTestWhileSettingsAreChosen() {
+    void usesTrainingPatientsAsTestCasesWhenTuning() {
         TestImages.site(root.resolve("mercy"), 7);
         TestImages.site(root.resolve("st-mary"), 1);
         manifest(
@@ -181,7 +181,7 @@ class DatasetFolderTest {
     }
 
     @Test
-    void selectsTuningCasesByAnIndependentHashWhereNoPatientsAreNamed() {
+    void selectsTuningCasesByAnIndependentHashIfNoPatientsAreNamed() {
         TestImages.site(root.resolve("mercy"), 10);
 
         assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().cases(Split.TEST))
@@ -210,7 +210,7 @@ class DatasetFolderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"patient_id", "subject", "case", "Patient"})
-    void knowsPatientsByTheNamesThatPeopleGiveTheColumn(String column) {
+    void recognisesCommonNamesOfThePatientColumn(String column) {
         TestImages.site(root.resolve("mercy"), 2);
         manifest("file,site," + column, "00.png,mercy,p1", "01.png,mercy,p2");
 
@@ -220,7 +220,7 @@ class DatasetFolderTest {
     }
 
     @Test
-    void testsOnTheFirstFoldWhereNoSplitIsGiven() {
+    void testsOnTheFirstFoldIfNoSplitIsGiven() {
         TestImages.site(root.resolve("mercy"), 4);
         manifest("file,site,fold", "00.png,mercy,2", "01.png,mercy,0", "02.png,mercy,10", "03.png,mercy,0");
 
@@ -335,7 +335,7 @@ class DatasetFolderTest {
         }
 
         @Test
-        void aSiteTheManifestForgets() {
+        void aSiteMissingFromTheManifest() {
             TestImages.site(root.resolve("mercy"), 1);
             TestImages.text(root.resolve("mercy/manifest.csv"), "file,site", "00.png,st-mary");
 
@@ -379,7 +379,7 @@ class DatasetFolderTest {
         }
 
         @Test
-        void tooFewTestPairs() {
+        void tooFewTestCases() {
             TestImages.site(root.resolve("mercy"), 1);
 
             assertThatThrownBy(() -> SiteFolder.open(root.resolve("mercy")).require(Split.TEST, 1))
@@ -410,7 +410,7 @@ class DatasetFolderTest {
         }
 
         @Test
-        void aManifestThatWritesASiteInOtherLettersThanItsFolder() {
+        void aManifestWhoseSiteDiffersInCaseFromItsFolder() {
             TestImages.site(root.resolve("st-mary"), 1);
             manifest("file,site", "00.png,St-Mary");
 

@@ -18,7 +18,7 @@ class DatasetJsonTest {
     Path folder;
 
     @Test
-    void readsWhatNnUNetNeedsAndPassesOverTheRest() throws IOException {
+    void readsNnUNetsFieldsAndIgnoresOthers() throws IOException {
         write(
                 """
                 {

@@ -59,7 +59,7 @@ class ImageFileTest {
 
     /** /dev/full simulates a full disk. */
     @Test
-    void anImageIsWrittenWholeOrNotAtAll() throws IOException {
+    void writesAtomically() throws IOException {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
         Path file = folder.resolve("a.png");
@@ -76,7 +76,7 @@ class ImageFileTest {
     }
 
     @Test
-    void readsJpegNearly() {
+    void readsJpegWithinTolerance() {
         int[] flat = new int[256];
         Arrays.fill(flat, 90);
         TestImages.grey(folder.resolve("a.jpg"), 16, flat);
@@ -95,7 +95,7 @@ class ImageFileTest {
     }
 
     @Test
-    void takesColourWithEqualChannelsForGrey() {
+    void treatsEqualColourChannelsAsGrey() {
         TestImages.rgb(folder.resolve("a.png"), 2, 5, 5, 5, 6, 6, 6);
 
         RawImage image = ImageDecoder.read(folder.resolve("a.png")).shown();
@@ -113,7 +113,7 @@ class ImageFileTest {
     }
 
     @Test
-    void refusesWhatIsNoImage() {
+    void refusesANonImageFile() {
         Path file = folder.resolve("a.png");
         TestImages.text(file, "not a picture");
 
@@ -125,7 +125,7 @@ class ImageFileTest {
     }
 
     @Test
-    void refusesATornImage() throws IOException {
+    void refusesATruncatedImage() throws IOException {
         Path file = folder.resolve("a.png");
         TestImages.grey(file, 32, IntStream.range(0, 1024).map(i -> i * 7 % 256).toArray());
         byte[] whole = Files.readAllBytes(file);

@@ -32,7 +32,7 @@ class LabelReaderTest {
     private Path root;
 
     @Test
-    void keepsTheIndicesOfAllFilesWhereThePaletteHasColours() {
+    void keepsTheIndicesOfAllFilesIfThePaletteHasColours() {
         pair("a", TestImages.indexed(2, VOC, 0, 1, 7, 7));
         pair("b", TestImages.indexed(2, VOC, 0, 0, 7, 7));
 
@@ -43,7 +43,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void keepsIndicesAlsoWhereTheFirstFileHasNoColour() {
+    void keepsIndicesAlsoIfTheFirstFileHasNoColour() {
         pair("a", TestImages.indexed(2, new int[] {0, 0, 0xFFFFFF}, 0, 0, 2, 2));
         pair("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFFFFFF}, 0, 1, 2, 2));
 
@@ -51,7 +51,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void takesGreyPalettesForTheirGreys() {
+    void readsGreyPalettesAsGreyValues() {
         // Index 0 is white, 1 black, as converters from GIF write.
         pair("a", TestImages.indexed(2, new int[] {0xFFFFFF, 0}, 1, 1, 1, 0));
 
@@ -73,7 +73,7 @@ class LabelReaderTest {
 
     /** Some tools store only the colours that a file uses; decoders pad the palette. */
     @Test
-    void takesTheLongestPaletteWhereSomeAreCutShort() {
+    void takesTheLongestPaletteIfSomeAreCutShort() {
         pair("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFF0000, 0xFF0000}, 0, 1, 0, 0));
         pair("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 2, 0));
 
@@ -208,7 +208,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void dropsAnAlphaChannelThatSaysNothing() {
+    void dropsAnUninformativeAlphaChannel() {
         TestImages.grey(image("a"), 2, 0, 0, 0, 0);
         TestImages.rgba(label("a"), 2, 0, 0, 0, 255, 0, 0, 0, 255, 9, 9, 9, 255, 0, 0, 0, 255);
 
@@ -242,7 +242,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void takesMasksWithWhiteZeroAsStoredAndSaysSo() {
+    void takesMasksWithWhiteZeroAsStoredAndReportsIt() {
         TestImages.grey(image("a"), 8, new int[16]);
         TiffBytes.of(2, 8, 1, 0b0100_0000, 0).tag(262, 0).write(root.resolve("mercy/labels/a.tif"));
 
@@ -253,7 +253,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void mapsValuesAsToldBeforeTheyAreClasses() {
+    void appliesTheLabelMapBeforeAssigningClasses() {
         pairOfGrey("a", 0, 255, 7, 9);
 
         assertThat(summary(LabelMapping.parse(List.of("255=1", "7-9=2"))).labelValues())
@@ -285,7 +285,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void refusesRulesForASiteThatIsNotThere() {
+    void refusesRulesForASiteThatIsMissing() {
         TestImages.site(root.resolve("mercy"), 1);
 
         assertThatThrownBy(() -> DatasetFolder.open(root).with(LabelMapping.parse(List.of("Mercy:255=1"))))
@@ -294,7 +294,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void refusesWhatIsNoRule() {
+    void refusesAnInvalidRule() {
         assertThatThrownBy(() -> LabelMapping.parse(List.of("255:1")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(

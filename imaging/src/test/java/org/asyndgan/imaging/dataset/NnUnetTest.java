@@ -37,7 +37,7 @@ class NnUnetTest {
     }
 
     @Test
-    void testImagesWithLabelsAreTheTestPairs() throws IOException {
+    void testImagesWithLabelsAreTheTestCases() throws IOException {
         Path mercy = dataset("Dataset001_Mercy", "Tr", 5, "\"background\": 0, \"cell\": 1");
         pair(mercy, "Ts", "t_9");
 
@@ -60,7 +60,7 @@ class NnUnetTest {
     }
 
     @Test
-    void aFolderOfSeveralHasSoManySitesBesideOthers() throws IOException {
+    void eachDataSetInAFolderIsASite() throws IOException {
         dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"cell\": 1");
         dataset("Dataset002_StMary", "Tr", 2, "\"background\": 0, \"cell\": 1");
         TestImages.site(root.resolve("charite"), 2);
@@ -72,7 +72,7 @@ class NnUnetTest {
     }
 
     @Test
-    void aManifestSaysWhatItsImagesAreFor() throws IOException {
+    void aManifestDefinesTheSplit() throws IOException {
         Path mercy = dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"cell\": 1");
         TestImages.text(mercy.resolve("manifest.csv"), "file,split", "c_0_0000.png,test", "c_1_0000.png,train");
 

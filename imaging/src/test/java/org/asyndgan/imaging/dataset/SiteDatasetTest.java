@@ -34,7 +34,7 @@ class SiteDatasetTest {
 
         // Image: column number times 20, so a window shows where it lies; label: 255 in column 5.
         @BeforeEach
-        void writeFivePairs() {
+        void writeFiveCases() {
             int[] image = new int[96];
             int[] label = new int[96];
             Arrays.setAll(image, p -> p % 12 * 20);
@@ -54,7 +54,7 @@ class SiteDatasetTest {
         }
 
         @Test
-        void drawsImageAndLabelsFromOneWindow() {
+        void cropsImageAndLabelsTogether() {
             SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
@@ -70,12 +70,12 @@ class SiteDatasetTest {
         }
 
         @Test
-        void drawsTheSamePairForTheSameSeed() {
+        void returnsTheSameSampleForTheSameSeed() {
             assertThat(load(PLAIN).sample(2, 7)).isEqualTo(load(PLAIN).sample(2, 7));
         }
 
         @Test
-        void keepsValidationPairsApartFromThoseToTrainAndToScoreOn() throws IOException {
+        void separatesValidationFromTrainingAndTestCases() throws IOException {
             Files.writeString(
                     root.resolve("manifest.csv"),
                     "file,split\n0.png,train\n1.png,Validation\n2.png,val\n3.png,test\n4.png,train\n");
@@ -91,7 +91,7 @@ class SiteDatasetTest {
         }
 
         @Test
-        void givesTheMaskOfAPairAlone() {
+        void returnsAMaskWithoutItsImage() {
             SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
@@ -129,7 +129,7 @@ class SiteDatasetTest {
         }
 
         @Test
-        void repeatsGreyInThreeChannelsWhereTheRunIsInColour() {
+        void repeatsGreyInThreeChannelsIfTheRunIsInColour() {
             SiteDataset site = load(settings(8, Fit.CROP, "R:none", "G:none", "B:none"));
 
             FloatTensor image = site.sample(0, 0).image();
@@ -188,7 +188,7 @@ class SiteDatasetTest {
         }
 
         @Test
-        void colourWhereTheRunIsGrey() {
+        void colourIfTheRunIsGrey() {
             int[] colour = new int[192];
             colour[0] = 9;
             TestImages.rgb(root.resolve("images/a.png"), 8, colour);
@@ -238,12 +238,11 @@ class SiteDatasetTest {
     }
 
     @Test
-    void knowsWhatItsPairsWillTakeOfTheHeap() {
+    void estimatesItsHeapUsage() {
         TestImages.site(root, 3);
         SiteFolder folder = SiteFolder.open(root);
 
-        // Kept: 3 pairs of 64 pixels in 2 bytes and 1. While one is read: twice 64 samples, 8 bytes a pixel for its
-        // label.
+        // Stored: 3 cases of 64 pixels at 2 + 1 bytes. While reading one: twice 64 values, and 8 bytes per label pixel.
         assertThat(CaseMemory.of(folder, PLAIN)).isEqualTo(new CaseMemory(3 * 64 * 3, 2 * 64 + 8 * 64));
         // At 16 pixels per side the stored cases are four times as large.
         DatasetSettings scaled = settings(16, Fit.RESIZE, "grey:none");

@@ -30,7 +30,7 @@ class ImageDecoderTest {
     @TempDir
     private Path folder;
 
-    // Stored as 1 2 3 / 4 5 6; what is shown follows from the words of the TIFF 6.0 standard on tag 274.
+    // Stored as 1 2 3 / 4 5 6; the expected values follow the definition of tag 274 in TIFF 6.0.
     @ParameterizedTest
     @CsvSource({
         "1, 2 x 3, 1 2 3 4 5 6",
@@ -43,7 +43,7 @@ class ImageDecoderTest {
         "8, 3 x 2, 3 6 2 5 1 4",
         "9, 2 x 3, 1 2 3 4 5 6"
     })
-    void turnsATiffAsItsOrientationSays(int tag, String size, String shown) {
+    void appliesTiffOrientation(int tag, String size, String shown) {
         Path file = folder.resolve("a.tif");
         TiffBytes.of(2, 3, 8, 1, 2, 3, 4, 5, 6).tag(274, tag).write(file);
 
@@ -67,7 +67,7 @@ class ImageDecoderTest {
 
     /** The last tag, the byte count, points past the end of the file, so the decoder fails with a cast error. */
     @Test
-    void refusesATiffWhoseTagsAreCutOff() throws IOException {
+    void refusesATiffWhoseTagsAreTruncated() throws IOException {
         Path file = folder.resolve("a.tif");
         TiffBytes.of(1, 2, 8, 1, 2).write(file);
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
@@ -81,13 +81,13 @@ class ImageDecoderTest {
     }
 
     @Test
-    void saysWhyAFileCannotBeOpened() {
+    void explainsWhyAFileCannotBeOpened() {
         assertThatThrownBy(() -> ImageDecoder.read(folder.resolve("gone.png")))
                 .hasMessageContainingAll("cannot be read: it cannot be opened (No such file or folder). ", "ADG-206");
     }
 
     @Test
-    void turnsAJpegAsItsExifSays() throws IOException {
+    void appliesJpegExifOrientation() throws IOException {
         Path file = folder.resolve("a.jpg");
         BufferedImage stored = new BufferedImage(16, 8, BufferedImage.TYPE_BYTE_GRAY);
         for (int y = 0; y < 8; y++) {
@@ -117,7 +117,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void turnsAPngAsItsExifSays() throws IOException {
+    void appliesPngExifOrientation() throws IOException {
         Path file = folder.resolve("a.png");
         BufferedImage stored = new BufferedImage(2, 1, BufferedImage.TYPE_BYTE_GRAY);
         stored.getRaster().setSample(0, 0, 0, 9);
@@ -134,7 +134,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void knowsTheShownSizeFromTheHeadAlone() {
+    void readsTheDisplayedSizeFromTheHeader() {
         Path file = folder.resolve("a.tif");
         TiffBytes.of(2, 3, 8, 1, 2, 3, 4, 5, 6).tag(274, 8).write(file);
 
@@ -154,7 +154,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void takesFloatsOfZeroToOneForDarkToBright() {
+    void mapsFloatsFromZeroToOneToTheFullRange() {
         Path file = folder.resolve("a.tif");
         TiffBytes.floats(3, 0.25f, 0.5f, 0.75f).write(file);
 
@@ -163,7 +163,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void takesOtherFloatsForTheirOwnRangeWithoutWhatIsNotFinite() {
+    void scalesOtherFloatsToTheirFiniteRange() {
         Path file = folder.resolve("a.tif");
         TiffBytes.floats(5, -100, 100, 300, Float.NaN, Float.POSITIVE_INFINITY).write(file);
 
@@ -171,7 +171,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void showsZeroAsWhiteWhereTheFileSaysSoButTakesALabelAsStored() {
+    void invertsWhiteIsZeroImagesButNotLabels() {
         Path file = folder.resolve("a.tif");
         TiffBytes.of(1, 3, 8, 0, 5, 255).tag(262, 0).write(file);
 
@@ -200,7 +200,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void refusesWholeNumbersOf32Bits() {
+    void refusesIntegersOf32Bits() {
         refused(
                 TiffBytes.of(1, 1, 32, 1, 0, 0, 0),
                 "its samples are integers of 32 bits, but only 8 or 16 are supported",
@@ -208,7 +208,7 @@ class ImageDecoderTest {
     }
 
     @Test
-    void refusesChannelsThatAreNoColours() {
+    void refusesNonColourChannels() {
         String remedy = "Save the relevant channel as grey, or three of them as RGB.";
         refused(
                 TiffBytes.of(1, 1, 8, 1, 2).tag(277, 2).tag(338, 0),
@@ -254,7 +254,7 @@ class ImageDecoderTest {
         "tif, 0.9",
         "deflated tif, 0.5"
     })
-    void saysOfAFileThatWasCutOffThatItIsTruncated(String kind, double share) throws IOException {
+    void reportsATruncatedFile(String kind, double share) throws IOException {
         Path file = folder.resolve("a");
         byte[] whole = noise(kind);
         Files.write(file, whole);

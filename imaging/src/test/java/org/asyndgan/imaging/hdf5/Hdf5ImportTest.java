@@ -43,7 +43,7 @@ class Hdf5ImportTest {
         }
 
         @Test
-        void overwritesNothingUnasked() throws IOException {
+        void doesNotOverwriteByDefault() throws IOException {
             Path file = source();
             Files.createDirectories(folder.resolve("out/ours"));
 
@@ -54,7 +54,7 @@ class Hdf5ImportTest {
         }
 
         @Test
-        void replacesWhatAnImportWroteIfOneAsksForIt() throws IOException {
+        void replacesAnEarlierImportOnRequest() throws IOException {
             Path file = source();
             new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
             Files.writeString(folder.resolve("out/ours/images/former.png"), "");
@@ -80,7 +80,7 @@ class Hdf5ImportTest {
 
         /** In a container, every import has the same process id. */
         @Test
-        void replacesWhatOneThatWasKilledWhileItReplacedLeft() throws IOException {
+        void recoversFromAKillDuringReplacement() throws IOException {
             Path file = source();
             new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
             String left = ".ours.import-" + ProcessHandle.current().pid() + ".former";
@@ -108,7 +108,7 @@ class Hdf5ImportTest {
         }
 
         @Test
-        void saysWhyItCannotWrite() throws IOException {
+        void explainsWhyItCannotWrite() throws IOException {
             Path file = source();
             Path out = Files.writeString(folder.resolve("out"), "A file where a folder should be");
 
@@ -172,7 +172,7 @@ class Hdf5ImportTest {
 
         /** Byte 19 is the most significant byte of an address; a negative address causes an arithmetic error. */
         @Test
-        void refusesWhatIsDamaged() throws IOException {
+        void refusesADamagedFile() throws IOException {
             Path file = folder.resolve("damaged.h5");
             try (WritableHdfFile hdf = HdfFile.write(file)) {
                 hdf.putGroup("images").putDataset("breast-1", new int[SIDE][SIDE]);
@@ -214,7 +214,7 @@ class Hdf5ImportTest {
         }
 
         @Test
-        void saysWhatIsMissing() {
+        void reportsWhatIsMissing() {
             Path file = folder.resolve("other.h5");
             try (WritableHdfFile hdf = HdfFile.write(file)) {
                 hdf.putGroup("volumes");

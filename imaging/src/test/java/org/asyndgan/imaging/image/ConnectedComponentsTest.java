@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ConnectedComponentsTest {
 
     @Test
-    void joinsPixelsThatTouchAtACornerAndPartsClasses() {
+    void joinsDiagonalNeighboursAndSeparatesClasses() {
         // 1 0 0 2
         // 0 1 0 2
         // 0 0 0 1

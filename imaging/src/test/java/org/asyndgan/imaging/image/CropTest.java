@@ -24,7 +24,7 @@ class CropTest {
     }
 
     @Test
-    void drawsEveryPlaceAndNoneOutside() {
+    void samplesEveryValidPosition() {
         Set<Crop> seen = new HashSet<>();
         for (int seed = 0; seed < 200; seed++) {
             seen.add(Crop.random(5, 4, 3, new SplittableRandom(seed)));

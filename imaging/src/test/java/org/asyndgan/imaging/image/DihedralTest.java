@@ -17,12 +17,12 @@ class DihedralTest {
     final FloatTensor image = FloatTensor.of(new float[] {1, 2, 3, 4, 5, 6}, 1, 2, 3);
 
     @Test
-    void turnsAQuarterCounterClockwise() {
+    void rotates90DegreesCounterClockwise() {
         assertThat(new Dihedral(1).of(image)).isEqualTo(FloatTensor.of(new float[] {3, 6, 2, 5, 1, 4}, 1, 3, 2));
     }
 
     @Test
-    void turnsAHalf() {
+    void rotates180Degrees() {
         assertThat(new Dihedral(2).of(image)).isEqualTo(FloatTensor.of(new float[] {6, 5, 4, 3, 2, 1}, 1, 2, 3));
     }
 

@@ -16,7 +16,7 @@ class EightBitTest {
     }
 
     @Test
-    void givesEveryByteBack() {
+    void roundTripsEveryByte() {
         byte[] all = new byte[256];
         for (int i = 0; i < 256; i++) {
             all[i] = (byte) i;

@@ -36,7 +36,7 @@ class IntensityWindowTest {
     }
 
     @Test
-    void takesTheExtremesWhereThePercentilesCoincide() {
+    void takesTheExtremesIfThePercentilesCoincide() {
         char[] samples = new char[1000];
         samples[0] = 100;
         samples[1] = 200;

@@ -19,7 +19,7 @@ class LabelMapTest {
     }
 
     @Test
-    void comesBackFromItsOneHotForm() {
+    void roundTripsThroughOneHot() {
         assertThat(LabelMap.mostLikely(labels.oneHot())).isEqualTo(labels);
     }
 
@@ -41,7 +41,7 @@ class LabelMapTest {
     }
 
     @Test
-    void refusesAClassBeyondItsNumber() {
+    void refusesAClassOutOfRange() {
         assertThatThrownBy(() -> LabelMap.of(1, 2, 2, new byte[] {0, 2}))
                 .hasMessage("Class 2 is not among the 2 classes of the label map (0 to 1)");
     }

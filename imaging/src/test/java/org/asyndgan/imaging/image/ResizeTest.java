@@ -79,7 +79,7 @@ class ResizeTest {
     class Labels {
 
         @Test
-        void areForegroundWhereHalfTheAreaIs() {
+        void areForegroundIfHalfTheAreaIs() {
             // Left block: 2 of 4; right block: 1 of 4, and its pixel touches the left object.
             LabelMap labels = LabelMap.of(2, 4, 2, new byte[] {0, 1, 1, 0, 0, 1, 0, 0});
 

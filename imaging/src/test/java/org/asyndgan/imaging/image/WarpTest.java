@@ -13,7 +13,7 @@ class WarpTest {
     private static final LabelMap LABELS = LabelMap.of(3, 3, 10, new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9});
 
     @Test
-    void leavesAllInPlaceWithoutAMove() {
+    void theIdentityChangesNothing() {
         Warp none = new Warp(3, 3, 0, 1, 0, 0);
 
         assertThat(none.of(IMAGE)).isEqualTo(IMAGE);
@@ -30,7 +30,7 @@ class WarpTest {
     }
 
     @Test
-    void readsImagesBetweenPixelsAndLabelsAtTheNearest() {
+    void interpolatesImagesLinearlyAndLabelsByNearestNeighbour() {
         Warp shift = new Warp(3, 3, 0, 1, 0, -0.25);
 
         // Column 0 is read at 0.25: 1 · 0.75 + 2 · 0.25; column 2 at 2.25, between 3 and its mirror image 2.
@@ -40,7 +40,7 @@ class WarpTest {
     }
 
     @Test
-    void turnsCounterClockwiseAboutTheMiddle() {
+    void rotatesCounterClockwiseAboutTheCentre() {
         Warp quarter = new Warp(3, 3, Math.PI / 2, 1, 0, 0);
 
         assertThat(quarter.of(LABELS).toArray()).containsExactly(3, 6, 9, 2, 5, 8, 1, 4, 7);
@@ -56,7 +56,7 @@ class WarpTest {
     }
 
     @Test
-    void displacesSmoothlyAndByTheDeviationAskedFor() {
+    void displacesSmoothlyWithTheGivenDeviation() {
         int side = 31;
         double squares = 0;
         int measured = 0;
@@ -79,7 +79,7 @@ class WarpTest {
         assertThat(Math.sqrt(squares / measured)).isBetween(0.25, 0.6);
     }
 
-    /** Each pixel its column. */
+    /** Each pixel's value is its column. */
     private static FloatTensor ramp(int side) {
         float[] values = new float[side * side];
         for (int p = 0; p < values.length; p++) {

@@ -56,7 +56,7 @@ class DatasetSummaryTest {
     }
 
     @Test
-    void saysWhatEachSiteHolds() {
+    void summarisesEachSite() {
         TestImages.site(root.resolve("mercy"), 6);
 
         DatasetSummary.Site mercy = summary().sites().get(0);
@@ -72,7 +72,7 @@ class DatasetSummaryTest {
     }
 
     @Test
-    void knowsTheLeastAndTheUsualShorterSideOfAllSites() {
+    void findsTheMinimumAndTypicalShorterSide() {
         TestImages.site(root.resolve("mercy"), 3);
         TestImages.grey(root.resolve("st-mary/images/a.png"), 4, new int[4 * 6]);
         TestImages.grey(root.resolve("st-mary/labels/a.png"), 4, new int[4 * 6]);
@@ -106,7 +106,7 @@ class DatasetSummaryTest {
     }
 
     @Test
-    void refusesLabelsThatAreNoClasses() {
+    void refusesLabelsThatAreNotClasses() {
         int[] label = new int[256];
         Arrays.setAll(label, i -> i);
         TestImages.grey(root.resolve("mercy/images/a.png"), 16, new int[256]);

@@ -29,7 +29,7 @@ class InspectionTest {
     private Path root;
 
     @Test
-    void saysWhatTheSamplesAre() {
+    void describesTheSamples() {
         Inspection inspection = inspect(SamplesTest.SAMPLES, LabelMapping.NONE);
 
         assertThat(inspection.lines().get(0))
@@ -52,7 +52,7 @@ class InspectionTest {
     }
 
     @Test
-    void saysWhatLooksWrong() throws IOException {
+    void reportsWarnings() throws IOException {
         TestImages.site(root.resolve("mercy"), 3);
         Files.writeString(
                 root.resolve("manifest.csv"),
@@ -66,7 +66,7 @@ class InspectionTest {
     }
 
     @Test
-    void saysWhyAFolderCannotBeUsed() {
+    void explainsWhyAFolderCannotBeUsed() {
         assertThatThrownBy(this::inspection).hasMessageContainingAll(root + " contains no site", "ADG-202");
     }
 
@@ -109,7 +109,7 @@ class InspectionTest {
         }
 
         @Test
-        void ofTwoScansOfOnePatientThatAreCalledTwo() throws IOException {
+        void ofOnePatientsScansUnderTwoIds() throws IOException {
             int[] mask = new int[32 * 32];
             Arrays.fill(mask, 100, 260, 1);
             int[] other = new int[32 * 32];
@@ -130,7 +130,7 @@ class InspectionTest {
         }
 
         @Test
-        void andNamesTheImagesThatAreThereTwice() {
+        void andNamesDuplicateImages() {
             TestImages.site(root.resolve("mercy"), 4);
             TestImages.grey(root.resolve("mercy/images/04.png"), 8, image(2));
             TestImages.grey(root.resolve("mercy/labels/04.png"), 8, marked(255));
@@ -260,7 +260,7 @@ class InspectionTest {
     }
 
     @Test
-    void saysThatSomeMasksMayBeSwapped() {
+    void reportsThatSomeMasksMayBeSwapped() {
         int[] swapped = new int[64];
         Arrays.fill(swapped, 255);
         swapped[9] = 0;
@@ -327,7 +327,7 @@ class InspectionTest {
     }
 
     @Test
-    void namesTheColumnsOfTheManifestThatMeanNothing() throws IOException {
+    void listsUnknownManifestColumns() throws IOException {
         TestImages.site(root.resolve("mercy"), 2);
         Files.writeString(root.resolve("manifest.csv"), "file,site,x,patient_id\n00.png,mercy,,p1\n01.png,mercy,,p1\n");
 

@@ -22,7 +22,7 @@ class OrientationEvidenceTest {
     }
 
     @Test
-    void bodiesAreMirroredAlone() {
+    void bodiesAllowOnlyMirroring() {
         assertThat(symmetryOf(60, (y, x) -> y * 0.4 + Math.abs(x))).isEqualTo(Augmentation.MIRROR);
     }
 
@@ -42,12 +42,12 @@ class OrientationEvidenceTest {
     }
 
     @Test
-    void whatIsLongIsTurnedByHalf() {
+    void elongatedShapesAllowHalfRotations() {
         assertThat(symmetryOf(60, (y, x) -> y * y - x * x)).isEqualTo(Augmentation.FLIPS);
     }
 
     @Test
-    void cellsAreTurnedAsWell() {
+    void cellsAlsoAllowRotations() {
         assertThat(symmetryOf(60, (y, x) -> 0)).isEqualTo(Augmentation.DIHEDRAL);
         assertThat(DatasetSummary.of(DatasetFolder.open(Path.of("../samples/nuclei")))
                         .profile()
@@ -57,7 +57,7 @@ class OrientationEvidenceTest {
 
     /** Neighbouring slices are alike whichever way up they are. */
     @Test
-    void imagesOfOnePatientTellNothing() {
+    void imagesOfOnePatientAreNotEvidence() {
         OrientationSurvey survey = new OrientationSurvey();
         for (int i = 0; i < 20; i++) {
             survey.add("one", OrientationSurvey.thumbnail(image((y, x) -> y)));
@@ -76,7 +76,7 @@ class OrientationEvidenceTest {
     }
 
     @Test
-    void ofManyImagesSomeAreEnough() {
+    void aSubsetOfManyImagesIsEnough() {
         assertThat(symmetryOf(2000, (y, x) -> y)).isEqualTo(Augmentation.MIRROR);
     }
 

@@ -10,7 +10,7 @@ class DistanceTransformTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "1, 40, 2", "40, 1, 2", "17, 23, 1", "17, 23, 9", "24, 24, 200", "31, 19, 589"})
-    void agreesWithTryingEveryPixel(int height, int width, int marks) {
+    void matchesBruteForce(int height, int width, int marks) {
         for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             boolean[] marked = new boolean[height * width];

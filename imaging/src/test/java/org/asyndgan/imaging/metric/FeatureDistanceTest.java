@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FeatureDistanceTest {
 
     @Test
-    void ofTheKernelIsAboutNoughtForOneDistributionAndLargeForTwo() {
+    void kernelDistanceIsNearZeroOnlyForEqualDistributions() {
         double same = KernelDistance.of(drawn(3, 300, 0), drawn(4, 300, 0));
         double different = KernelDistance.of(drawn(3, 300, 0), drawn(4, 300, 2));
 

@@ -33,13 +33,13 @@ class GridPatternTest {
     }
 
     @Test
-    void isNearlyNothingForNoise() {
+    void isNearZeroForNoise() {
         // 100 images of 7 x 7 cells: 1 / √4900 = 0.014.
         assertThat(GridPattern.of(noisyImages(0))).isLessThan(0.03);
     }
 
     @Test
-    void isNothingWhereThereIsNoDetail() {
+    void isZeroWithoutDetail() {
         assertThat(GridPattern.of(List.of(image(p -> 0.5)))).isZero();
     }
 

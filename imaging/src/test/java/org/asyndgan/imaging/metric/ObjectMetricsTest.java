@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ObjectMetricsTest {
 
     @Test
-    void isFullForEqualMasksAndNoneWithoutObjects() {
+    void isOneForEqualMasksAndUndefinedWithoutObjects() {
         boolean[] mask = Masks.mask("11..1");
 
         assertThat(ObjectMetrics.of(mask, mask, 1, 5, 0)).isEqualTo(new ObjectMetrics(1, 1));
@@ -17,7 +17,7 @@ class ObjectMetricsTest {
     }
 
     @Test
-    void countsPartnerlessObjectsOnBothSides() {
+    void countsUnmatchedObjectsOnBothSides() {
         // Truth: A of 4 pixels, B of 2. Prediction: P covers 3 of A and 1 beyond, Q of 2 covers nothing.
         boolean[] truth = Masks.mask("1111...11....");
         boolean[] found = Masks.mask(".1111......11");
@@ -39,7 +39,7 @@ class ObjectMetricsTest {
     }
 
     @Test
-    void isZeroWhereNothingWasFound() {
+    void isZeroIfNothingWasFound() {
         assertThat(ObjectMetrics.of(Masks.mask("11.."), new boolean[4], 1, 4, 0))
                 .isEqualTo(new ObjectMetrics(0, 0));
     }

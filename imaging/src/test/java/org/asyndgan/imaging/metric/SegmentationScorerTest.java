@@ -37,7 +37,7 @@ class SegmentationScorerTest {
     }
 
     @Test
-    void givesNothingForPixelsThatWereFoundInTheWrongClass() {
+    void givesNoCreditForTheWrongClass() {
         add(Masks.labels(3, "1122", "...."), Masks.labels(3, "2211", "...."));
 
         SegmentationScore score = score();
@@ -69,7 +69,7 @@ class SegmentationScorerTest {
     }
 
     @Test
-    void leavesOutImagesThatNeitherHaveAClassNorWereGivenOne() {
+    void skipsImagesWithoutTheClassInTruthOrPrediction() {
         add(Masks.labels(2, "11.."), Masks.labels(2, "1..."));
         add(Masks.labels(2, "...."), Masks.labels(2, "...."));
 
@@ -94,7 +94,7 @@ class SegmentationScorerTest {
     }
 
     @Test
-    void givesTheMeansOfSomeClassesAlone() {
+    void averagesASubsetOfClasses() {
         // Class 1: TP 1, FP 1. Class 2: TP 1, FN 1. Class 3: all right.
         add(Masks.labels(4, "122.3"), Masks.labels(4, "112.3"));
 
@@ -103,7 +103,7 @@ class SegmentationScorerTest {
     }
 
     @Test
-    void addsUpWhatOthersHaveCompared() {
+    void mergesSeparateComparisons() {
         SegmentationScorer other = scorer();
         add(Masks.labels(2, "11.."), Masks.labels(2, "11.."));
         other.add("other", Masks.labels(2, "11.."), Masks.labels(2, "..11"), 1, UNIT);

@@ -37,7 +37,7 @@ class SurfaceDistanceTest {
     }
 
     @Test
-    void looksAtOutlinesAlone() {
+    void usesOnlyBoundaries() {
         // A filled 5 x 5 square and the same with a hole: the hole's rim is 4 pixels, each 1 away from
         // the middle; the outer rim is 16 pixels at 0. From the holed outline: 20 distances, the rim's
         // 4 are 1 away from the outer outline. Place 0.95 · 19 = 18.05 lies among the ones.
@@ -48,14 +48,14 @@ class SurfaceDistanceTest {
     }
 
     @Test
-    void isNoneWhereThereIsNothingAndNothingWasFound() {
+    void isUndefinedIfBothMasksAreEmpty() {
         boolean[] none = new boolean[12];
 
         assertThat(SurfaceDistance.hausdorff95(none, none, 3, 4, UNIT)).isNaN();
     }
 
     @Test
-    void isTheDiagonalWhereOneMaskIsEmpty() {
+    void isTheDiagonalIfOneMaskIsEmpty() {
         boolean[] none = new boolean[12];
 
         // sqrt(3² + 4²)

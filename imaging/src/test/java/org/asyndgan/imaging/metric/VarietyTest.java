@@ -15,23 +15,23 @@ class VarietyTest {
     }
 
     @Test
-    void isTheShareOfTheDistances() {
+    void isTheRatioOfTheDistances() {
         // Neighbours are 1 apart among the real images and 0.25 among the synthetic ones.
         assertThat(Variety.of(apart(0, 1), apart(0, 0.25))).isCloseTo(0.25, within(1e-9));
     }
 
     @Test
-    void isZeroWhereEveryImageHasADouble() {
+    void isZeroIfEveryImageHasADuplicate() {
         assertThat(Variety.of(apart(0, 1), apart(5, 0))).isZero();
     }
 
     @Test
-    void saysNothingAgainstImagesWhereRealOnesHaveDoublesToo() {
+    void acceptsDuplicatesIfRealImagesHaveThemToo() {
         assertThat(Variety.of(apart(5, 0), apart(5, 0))).isEqualTo(1);
     }
 
     @Test
-    void leavesOutWhatIsTheSameInAllRealImages() {
+    void ignoresFeaturesThatAreConstantInRealImages() {
         List<double[]> real = List.of(new double[] {0, 7}, new double[] {1, 7}, new double[] {2, 7});
         List<double[]> synthetic = List.of(new double[] {0, 0}, new double[] {1, 50}, new double[] {2, 100});
 

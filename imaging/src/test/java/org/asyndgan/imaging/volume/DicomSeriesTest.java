@@ -36,7 +36,7 @@ class DicomSeriesTest {
     class Reads {
 
         @Test
-        void slicesInTheOrderInWhichTheyLie() throws IOException {
+        void slicesInSpatialOrder() throws IOException {
             image(2, 20).write(images("a"));
             image(3, 30).write(images("b.dcm"));
             image(1, 10).write(images("c.IMA"));
@@ -54,7 +54,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void slicesByTheirPlaceEvenIfTheirNumbersSayOtherwise() throws IOException {
+        void slicesByPositionRatherThanInstanceNumber() throws IOException {
             image(1, 10).position(-100, -90, 7).write(images("a"));
             image(2, 20).position(-100, -90, 5).write(images("b"));
             label(1, 1).position(-100, -90, 5).write(labels("a"));
@@ -67,7 +67,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void slicesByTheirNumberIfTheyDoNotSayWhereTheyLie() throws IOException {
+        void slicesByInstanceNumberWithoutPositions() throws IOException {
             image(10, 100).without(0x00200032).write(images("a"));
             image(9, 90).without(0x00200032).write(images("b"));
             label(9, 1).without(0x00200032).write(labels("a"));
@@ -89,7 +89,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void valuesWithoutASign() throws IOException {
+        void unsignedValues() throws IOException {
             new DicomWriter(1, WIDTH, -1, 0, 0, 0, 0, 0).whole(0x00280103, 0).write(images("a"));
             label(1, 1).write(labels("a"));
 
@@ -97,7 +97,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void theBitsThatAreStoredAndNoOthers() throws IOException {
+        void onlyTheStoredBits() throws IOException {
             // 12 bits with a sign: fff is -1, whatever the upper four bits are
             new DicomWriter(1, WIDTH, 0x7fff, 0x0fff, 0xf7ff, 0, 0, 0)
                     .whole(0x00280101, 12)
@@ -110,7 +110,7 @@ class DicomSeriesTest {
 
         @ParameterizedTest
         @ValueSource(booleans = {false, true})
-        void nothingInsideSequencesAsTheImagesOwn(boolean isBracketed) throws IOException {
+        void noAttributesFromNestedSequences(boolean isBracketed) throws IOException {
             DicomWriter inner = image(1, 0).series("9.9").whole(0x00280010, 1).rescale(7, 7);
             image(1, 10)
                     .nested(0x00081115, inner, 0x0020000e, isBracketed)
@@ -127,7 +127,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void imagesAloneAndNotWhatLiesBesideThem() throws IOException {
+        void onlyImageFiles() throws IOException {
             image(1, 10).write(images("a"));
             label(1, 1).write(labels("a"));
             image(2, 20).write(images(".hidden"));
@@ -162,7 +162,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void theNegativeOfWhatIsShownInverted() throws IOException {
+        void monochrome1Inverted() throws IOException {
             image(1, 10).text(0x00280004, "CS", "MONOCHROME1").write(images("a"));
             label(1, 1).write(labels("a"));
 
@@ -170,7 +170,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void nothingOfWhatTheHeaderCallsPadding() throws IOException {
+        void declaredPaddingAsMissing() throws IOException {
             new DicomWriter(1, WIDTH, -2000, -1990, -1989, 0, 1, 2)
                     .whole(0x00280120, -2000)
                     .whole(0x00280121, -1990)
@@ -185,7 +185,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void nothingOfUsualPaddingThatNoHeaderNames() throws IOException {
+        void commonUndeclaredPaddingAsMissing() throws IOException {
             new DicomWriter(1, WIDTH, -2000, -1000, -2000, 0, 1, 2).write(images("a"));
             label(1, 1).write(labels("a"));
 
@@ -202,7 +202,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void pixelsOfRunLengths() throws IOException {
+        void runLengthEncodedPixels() throws IOException {
             // High bytes: four times 0, then twice ff; low bytes 1, 2, 3, 4, fe, ff
             byte[] high = {-3, 0, -1, -1};
             byte[] low = {5, 1, 2, 3, 4, -2, -1, 0};
@@ -242,7 +242,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void aPatientLyingOnTheFaceAsOneLyingOnTheBack() throws IOException {
+        void proneLikeSupine() throws IOException {
             // Columns to the right, rows to the front: the last pixel stored is the upper left one
             image(1, 10).text(0x00200037, "DS", "-1\\0\\0\\0\\-1\\0").write(images("a"));
             label(1, 1).text(0x00200037, "DS", "-1\\0\\0\\0\\-1\\0").write(labels("a"));
@@ -266,7 +266,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void labelsThatLackASliceAndSaysSo() throws IOException {
+        void labelsThatLackASliceAndReportsIt() throws IOException {
             image(1, 10).write(images("a"));
             image(2, 20).write(images("b"));
             label(2, 1).write(labels("a"));
@@ -284,7 +284,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void aSeriesWithAGapAndSaysSo() throws IOException {
+        void aSeriesWithAGapAndReportsIt() throws IOException {
             for (int number : new int[] {1, 2, 4}) {
                 image(number, 10).write(images("i" + number));
                 label(number, 1).write(labels("i" + number));
@@ -305,7 +305,7 @@ class DicomSeriesTest {
         private static final int[] VALUES = {1, 2, 3, 4, 5, 6, 11, 12, 13, 14, 15, 16, 21, 22, 23, 24, 25, 26};
 
         @Test
-        void asTheyWereSlices() throws IOException {
+        void inTheOrderOfTheSlices() throws IOException {
             series(3);
             nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 100, 0, -.5f, 0, 90, 0, 0, 2, 2}, VALUES);
 
@@ -316,7 +316,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void withTheRowsTurnedAround() throws IOException {
+        void withFlippedRows() throws IOException {
             series(3);
             nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 100, 0, .5f, 0, 89.5f, 0, 0, 2, 2}, VALUES);
 
@@ -351,7 +351,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void unlessTheyLieElsewhere() throws IOException {
+        void unlessTheirPositionDiffers() throws IOException {
             series(3);
             Path file =
                     nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 99.9f, 0, -.5f, 0, 90, 0, 0, 2, 2}, VALUES);
@@ -360,7 +360,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void unlessTheyDoNotSayWhereTheyLie() throws IOException {
+        void unlessTheyHaveNoPosition() throws IOException {
             series(3);
             Path file = nifti(new int[] {3, 2, 3}, new float[12], VALUES);
 
@@ -411,7 +411,7 @@ class DicomSeriesTest {
                     "1.2.840.10008.1.2.4.80  | it is compressed as JPEG-LS lossless",
                     "1.2.840.10008.1.2.4.91  | it is compressed as JPEG 2000"
                 })
-        void thatIsCompressedInAWayThatIsNotRead(String syntax, String why) throws IOException {
+        void withUnsupportedCompression(String syntax, String why) throws IOException {
             Path file = image(1, 10).transferSyntax(syntax).write(images("a"));
             label(1, 1).write(labels("a"));
 
@@ -420,7 +420,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void whoseCompressedPixelsAreCutOff() throws IOException {
+        void whoseCompressedPixelsAreTruncated() throws IOException {
             byte[] jpeg = losslessJpeg();
             Path file = image(1, 10)
                     .compressed("1.2.840.10008.1.2.4.70", Arrays.copyOf(jpeg, jpeg.length - 6))
@@ -452,7 +452,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void whoseSlicesAreUnlike() throws IOException {
+        void withInconsistentSlices() throws IOException {
             image(1, 10).write(images("a"));
             image(2, 20).text(0x00200037, "DS", "1\\0\\0\\0\\0\\-1").write(images("b"));
             label(1, 1).write(labels("a"));
@@ -463,7 +463,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void ofManySlicesAFile() throws IOException {
+        void withMultiFrameFiles() throws IOException {
             Path file = image(1, 10).text(0x00280008, "IS", "30").write(images("a"));
             label(1, 1).write(labels("a"));
 
@@ -483,7 +483,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void thatEndsTooEarly() throws IOException {
+        void thatIsTruncated() throws IOException {
             Path file = image(1, 10).write(images("a"));
             byte[] whole = Files.readAllBytes(file);
             Files.write(file, Arrays.copyOf(whole, whole.length - 1));
@@ -526,7 +526,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void thatAreTurned() throws IOException {
+        void thatAreRotated() throws IOException {
             image(1, 10).write(images("a"));
             // cos 30° = 0.8660254, sin 30° = 0.5
             label(1, 1)
@@ -569,7 +569,7 @@ class DicomSeriesTest {
         }
 
         @Test
-        void thatAreNoClasses() throws IOException {
+        void thatAreNotClasses() throws IOException {
             image(1, 10).write(images("a"));
             label(1, 1).rescale(.5, 0).write(labels("a"));
 

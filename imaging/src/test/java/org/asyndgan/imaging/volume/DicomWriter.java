@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.Deflater;
 
-/** Writes one slice as a DICOM file, explicit little endian; elements can be set or taken away before. */
+/** Writes one slice as an explicit little-endian DICOM file, with configurable elements. */
 final class DicomWriter {
 
     private static final int TRANSFER_SYNTAX = 0x00020010;
@@ -20,7 +20,7 @@ final class DicomWriter {
     private final Map<Integer, byte[]> elements = new TreeMap<>();
     private boolean isDeflated;
 
-    /** A slice of signed pixels of 16 bits, 2 mm above the slice with the number before. */
+    /** A slice of signed 16-bit pixels, 2 mm above the previous one. */
     DicomWriter(int number, int width, int... pixels) {
         text(TRANSFER_SYNTAX, "UI", "1.2.840.10008.1.2.1");
         text(0x00100010, "PN", "Doe^Jane");

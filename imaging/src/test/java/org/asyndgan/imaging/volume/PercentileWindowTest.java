@@ -10,7 +10,7 @@ class PercentileWindowTest {
     private static final int SIDE = 40;
 
     @Test
-    void reachesFromTheHalfPercentileToTheOneBelowTheTop() {
+    void spansTheCentral99Percent() {
         float[] ramp = new float[1001];
         for (int i = 0; i < ramp.length; i++) {
             ramp[i] = i;
@@ -25,7 +25,7 @@ class PercentileWindowTest {
     }
 
     @Test
-    void takesNoNoticeOfWhatIsNoNumber() {
+    void ignoresNaN() {
         float[] masked = new float[1201];
         Arrays.fill(masked, Float.NaN);
         Arrays.fill(masked, 1001, 1100, Float.NEGATIVE_INFINITY);
@@ -54,7 +54,7 @@ class PercentileWindowTest {
     }
 
     @Test
-    void countsTheBackgroundWhereTheRestWouldTurnAsBlack() {
+    void includesTheBackgroundIfTheForegroundWouldBecomeBlack() {
         float[] image = framed(0);
         for (int p = 0; p < image.length; p++) {
             image[p] = image[p] == 0 ? 0 : image[p] < 300 ? 50 : 100;
@@ -78,7 +78,7 @@ class PercentileWindowTest {
     }
 
     @Test
-    void hasNoContrastWhereAllIsOneOrNothing() {
+    void hasNoContrastForConstantOrMissingValues() {
         float[] same = new float[100];
         Arrays.fill(same, 7);
         float[] none = new float[100];

@@ -53,7 +53,7 @@ class SlicesTest {
         }
 
         @Test
-        void turnsLabelsThatRunTheOtherWay() throws IOException {
+        void reorientsFlippedLabels() throws IOException {
             // x = 2 - i: the label of world x is stored at 2 - x
             pair(
                     volume(COUNT),
@@ -65,7 +65,7 @@ class SlicesTest {
         }
 
         @Test
-        void turnsLabelsWhoseAxesAreInAnotherOrder() throws IOException {
+        void reorientsLabelsWithPermutedAxes() throws IOException {
             // i counts z, j counts x, k counts y: the label at (x, y, z) is stored at z + 2 x + 6 y
             double[] stored = {0, 6, 1, 7, 2, 8, 3, 9, 4, 10, 5, 11};
             pair(volume(COUNT), new NiftiWriter(2, 3, 2, stored).affine(0, 1, 0, 0, 0, 0, 1, 0, 3, 0, 0, 0));
@@ -74,7 +74,7 @@ class SlicesTest {
         }
 
         @Test
-        void findsOnePatientInBothVersionsAndOrdersOfBytes() throws IOException {
+        void readsBothNiftiVersionsAndByteOrders() throws IOException {
             pair(
                     volume(COUNT).version(2, ByteOrder.LITTLE_ENDIAN),
                     volume(COUNT).version(1, ByteOrder.BIG_ENDIAN));
@@ -86,7 +86,7 @@ class SlicesTest {
         }
 
         @Test
-        void putsLabelsOfDicomToANiftiImage() throws IOException {
+        void alignsDicomLabelsWithANiftiImage() throws IOException {
             volume(COUNT).write(folder.resolve("images/p1.nii"));
             for (int z = 0; z < 2; z++) {
                 // The upper left pixel is the voxel (2, 1): x = -2 and y = -1 of DICOM
@@ -103,7 +103,7 @@ class SlicesTest {
         }
 
         @Test
-        void doesNotMindTheThicknessOfASingleSlice() throws IOException {
+        void ignoresTheThicknessOfASingleSlice() throws IOException {
             double[] six = Arrays.copyOf(COUNT, 6);
             pair(
                     new NiftiWriter(3, 2, 1, six),
@@ -122,7 +122,7 @@ class SlicesTest {
         }
 
         @Test
-        void refusesLabelsOfAnObliqueVolumeThatAreNotTurnedWithIt() throws IOException {
+        void refusesUnrotatedLabelsOfAnObliqueVolume() throws IOException {
             double c = Math.cos(Math.toRadians(20));
             double s = Math.sin(Math.toRadians(20));
             pair(volume(COUNT).affine(c, -s, 0, 0, s, c, 0, 0, 0, 0, 3, 0), volume(COUNT));
@@ -149,7 +149,7 @@ class SlicesTest {
         }
 
         @Test
-        void refusesAPlaceThatOnlyOneSideKnows() throws IOException {
+        void refusesAPositionInOnlyOneFile() throws IOException {
             pair(volume(COUNT), volume(COUNT).unplaced());
 
             refuses("only " + folder.resolve("images/p1.nii") + " has a position");
@@ -186,7 +186,7 @@ class SlicesTest {
         }
 
         @Test
-        void axialWhereNothingTells() throws IOException {
+        void axialByDefault() throws IOException {
             // i counts z
             NiftiWriter volume = new NiftiWriter(2, 3, 3, eighteen).affine(0, 1, 0, 0, 0, 0, 1, 0, 1, 0, 0, 0);
             pair(volume, volume);
@@ -195,7 +195,7 @@ class SlicesTest {
         }
 
         @Test
-        void inThePlaneThatOneNames() throws IOException {
+        void inTheRequestedPlane() throws IOException {
             NiftiWriter volume = new NiftiWriter(2, 3, 3, eighteen).affine(1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0);
             pair(volume, volume);
 
@@ -223,7 +223,7 @@ class SlicesTest {
 
         @ParameterizedTest
         @CsvSource({"1024, 8", "1280, 8", "768, 4", "8, 4"})
-        void ofLongWholeNumbers(int type, int bytes) throws IOException {
+        void ofLongIntegers(int type, int bytes) throws IOException {
             pair(volume(COUNT), volume(COUNT).type(type, bytes, (buffer, value) -> {
                 if (bytes == 8) {
                     buffer.putLong(value.longValue());
@@ -236,7 +236,7 @@ class SlicesTest {
         }
 
         @Test
-        void thatTheirScaleMissesByLessThanHalfAStep() throws IOException {
+        void withAQuantisationErrorBelowHalfAStep() throws IOException {
             // The quantisation step is 2 / 255: class 1 is stored as 127 and read as 0.99608, class 2 as 255
             double step = 2.0 / 255;
             double[] stored = {0, 127, 255, 0, 0, 0, 0, 0, 0, 0, 0, 0};
@@ -250,7 +250,7 @@ class SlicesTest {
         }
 
         @Test
-        void thatFloatsMissByAThousandth() throws IOException {
+        void withAFloatErrorOfAThousandth() throws IOException {
             pair(volume(COUNT), volume(0, .9995, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 
             assertThat(read().labels()[0]).containsExactly(0, 0, 0, 0, 1, 0);
@@ -258,7 +258,7 @@ class SlicesTest {
 
         @ParameterizedTest
         @ValueSource(doubles = {-1, .5, .99, 65536, Double.NaN, Double.POSITIVE_INFINITY})
-        void andRefusesWhatIsNoClass(double value) throws IOException {
+        void andRefusesInvalidClassValues(double value) throws IOException {
             pair(volume(COUNT), volume(0, value, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 
             refuses("(tolerance 0.001)");
@@ -286,7 +286,7 @@ class SlicesTest {
     class RefusesAVolume {
 
         @Test
-        void thatIsNone() throws IOException {
+        void inAnInvalidFormat() throws IOException {
             pair(volume(COUNT), volume(COUNT));
             Files.write(folder.resolve("images/p1.nii"), new byte[400]);
 
@@ -294,7 +294,7 @@ class SlicesTest {
         }
 
         @Test
-        void thatEndsTooEarly() throws IOException {
+        void thatIsTruncated() throws IOException {
             pair(volume(COUNT), volume(COUNT));
             Path file = folder.resolve("images/p1.nii");
             byte[] whole = Files.readAllBytes(file);
@@ -305,7 +305,7 @@ class SlicesTest {
 
         /** Corrupts the gzip checksum; the content itself still decompresses. */
         @Test
-        void thatIsNotWhatWasCompressed() throws IOException {
+        void withAWrongChecksum() throws IOException {
             pair(volume(COUNT), volume(COUNT));
             Path file = folder.resolve("images/p1.nii");
             ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -321,7 +321,7 @@ class SlicesTest {
 
         /** A NaN slope means no scaling; a valid slope requires a valid intercept. */
         @Test
-        void withHalfAScale() throws IOException {
+        void withASlopeButNoIntercept() throws IOException {
             pair(volume(COUNT).scaled(Double.NaN, 3), volume(COUNT));
             assertThat(read().images()[0]).containsExactly(5, 4, 3, 2, 1, 0);
 
@@ -501,7 +501,7 @@ class SlicesTest {
     }
 
     @Test
-    void saysThatTwoPlacesOfOneFileDiffer() throws IOException {
+    void reportsThatQformAndSformDiffer() throws IOException {
         pair(volume(COUNT), volume(COUNT));
         Path file = folder.resolve("images/p1.nii");
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);

@@ -31,7 +31,7 @@ class RunViewTest {
             new RunView(RunSettings.DEFAULT.with("steps", 100), List.of(MERCY, new SiteId("st-mary")));
 
     @Test
-    void saysNothingOfWhatItDoesNotKnow() {
+    void omitsUnknownValues() {
         var summary = view.summary(START);
 
         assertThat(summary.state()).isEqualTo("waiting for sites");
@@ -48,7 +48,7 @@ class RunViewTest {
     }
 
     @Test
-    void measuresARoundTripFromTheDrawingOfABatchToItsFolding() {
+    void measuresARoundTripFromGenerationToFolding() {
         view.record(record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
         view.record(record(1, List.of(fold(0, 0.25)), List.of(new BatchId(MERCY, 1))), START.plusMillis(300));
         view.record(record(2, List.of(fold(1, 0.25)), List.of()), START.plusMillis(800));
@@ -73,7 +73,7 @@ class RunViewTest {
     }
 
     @Test
-    void believesNoSiteWhatGeneratorAndTrainerTell() {
+    void ignoresGeneratorAndTrainerEventsFromSites() {
         for (String type : List.of("stepped", "published", "scored", "trained", "configured")) {
             view.event(new RunEvent(
                     "site/mercy",
@@ -93,7 +93,7 @@ class RunViewTest {
     }
 
     @Test
-    void takesANumberThatIsTooLargeToBeDrawnForOneThatIsNotFinite() {
+    void treatsAValueTooLargeToPlotAsNonFinite() {
         view.event(event("stepped", Map.of("gradientNorm.mercy", 1e300)));
 
         var column = view.series(List.of("gradientNorm.mercy")).series().get("gradientNorm.mercy");
@@ -102,14 +102,14 @@ class RunViewTest {
     }
 
     @Test
-    void countsDropsByKindNotByTheirSentence() {
+    void countsDropsByKindNotByMessage() {
         view.record(refused(7), START);
 
         assertThat(view.summary(START).sites().get(0).dropped()).containsExactly(Map.entry("stale", 1L));
     }
 
     @Test
-    void tellsARunWithoutStepsForTwoMinutes() {
+    void reportsARunWithoutStepsForTwoMinutes() {
         view.record(record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
         view.record(record(1, List.of(fold(0, 1)), List.of()), START);
 
@@ -249,7 +249,7 @@ class RunViewTest {
         }
 
         @Test
-        void asHeardOfWhereItsAnswersAreRefused() {
+        void asResponsiveIfItsAnswersAreRejected() {
             tell(0, FoldRecord.Status.JOINED, START);
             view.record(refused(7), START.plusSeconds(100));
 
@@ -257,7 +257,7 @@ class RunViewTest {
         }
 
         @Test
-        void asWithoutAnswerWhereABatchIsGivenUp() {
+        void asWithoutAnswerIfABatchIsAbandoned() {
             tell(0, FoldRecord.Status.JOINED, START);
             view.record(refused(-1), START.plusSeconds(100));
 
@@ -283,7 +283,7 @@ class RunViewTest {
         }
 
         @Test
-        void asActiveWhereTheRecordThatItJoinedWithIsDeleted() {
+        void asActiveIfTheRecordThatItJoinedWithIsDeleted() {
             view.record(record(20, List.of(fold(0, 1)), List.of()), START);
 
             assertThat(state(START)).isEqualTo("active");
@@ -300,7 +300,7 @@ class RunViewTest {
     }
 
     @Test
-    void makesOneLineOfManySites() {
+    void aggregatesManySitesIntoOneLine() {
         view.event(stepped(3, Map.of("adversarialLoss.a", 1.0, "adversarialLoss.b", 4.0, "adversarialLossy.c", 100.0)));
 
         var all = view.across("adversarialLoss").series().get("adversarialLoss of all sites");

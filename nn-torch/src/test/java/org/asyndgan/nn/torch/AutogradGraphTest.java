@@ -45,7 +45,7 @@ class AutogradGraphTest {
     static final long[] SEEDS = {5, 6};
 
     /**
-     * A short step drowns a derivative of 0 in rounding, a long one steps over a kink; a wrong derivative fails both.
+     * Tries two step sizes: a small one suffers from rounding, a large one from kinks. A wrong derivative fails both.
      */
     private static final double[] STEPS = {1e-6, 6e-6};
 
@@ -139,7 +139,7 @@ class AutogradGraphTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    @SuppressWarnings("try") // the scope frees what is made in it
+    @SuppressWarnings("try") // the scope frees its tensors
     void isTheDerivative(TestedLayer kind) {
         try (var scope = new PointerScope();
                 var checked = new DifferenceCheck(kind)) {
@@ -233,7 +233,7 @@ class AutogradGraphTest {
             }
         }
 
-        @SuppressWarnings("try") // the scope frees what is made in it
+        @SuppressWarnings("try") // the scope frees its tensors
         private double difference(DoublePointer at, long i, double step) {
             double kept = at.get(i);
             try (var scope = new PointerScope()) {

@@ -38,8 +38,8 @@ class BackendsAgreeTest {
     private static final int SIDE = 32;
 
     /**
-     * A bias before a norm has gradient 0 but for rounding, which Adam turns into steps: tensors with less
-     * than this part of the largest gradient are not compared after a step.
+     * A bias before a norm has a gradient of pure rounding error, which Adam amplifies. Tensors below this fraction of
+     * the largest gradient are not compared after a step.
      */
     private static final double DEAD = 1e-5;
 
@@ -62,7 +62,7 @@ class BackendsAgreeTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
-    void takesTheSteps(Architecture kind) {
+    void takesTheSameSteps(Architecture kind) {
         List<Map<String, FloatTensor>> ofNd4j = train("nd4j", kind);
         List<Map<String, FloatTensor>> ofTorch = train("torch", kind);
 
@@ -107,8 +107,8 @@ class BackendsAgreeTest {
     }
 
     /**
-     * Weights as the golden tests have them, around 1 for scales and of some size for all others: norms
-     * magnify the rounding of maps that are all but 0, and of a bias that begins at 0 its steps are all.
+     * Initialises weights like the golden tests: scales near 1, all others away from 0. Otherwise rounding errors
+     * dominate normalised maps and biases.
      */
     private static void spread(Network network) {
         float[] values = new float[network.parameters().count()];

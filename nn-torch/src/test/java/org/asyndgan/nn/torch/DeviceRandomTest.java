@@ -18,8 +18,8 @@ class DeviceRandomTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.1, 0.5, 0.75, 0.999999})
-    @SuppressWarnings("try") // the scope frees what is made in it
-    void drawsWhatTheHostDraws(double rate) {
+    @SuppressWarnings("try") // the scope frees its tensors
+    void samplesTheSameMaskAsTheHost(double rate) {
         var layer = new Dropout(rate, 4);
         float[] expected = new float[SEEDS.length * CHANNELS * PLANE];
         layer.sampleMask(SEEDS, CHANNELS, PLANE, expected);

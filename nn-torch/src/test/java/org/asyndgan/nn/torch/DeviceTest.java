@@ -20,7 +20,7 @@ class DeviceTest {
     }
 
     @Test
-    void saysThatThereIsNoCuda() {
+    void reportsThatThereIsNoCuda() {
         Engine.use("torch", "cpu");
         assumeFalse(torch.cuda_is_available(), "this machine has a CUDA device");
 
@@ -31,7 +31,7 @@ class DeviceTest {
     }
 
     @Test
-    void namesWhatTheBitsDependOn() {
+    void theFingerprintNamesWhatAffectsRounding() {
         int threads = Threads.count();
         try {
             Engine.use("torch", "cpu");

@@ -17,7 +17,7 @@ class EngineTest {
     }
 
     @Test
-    void refusesADeviceThatIsNone() {
+    void refusesAnInvalidDevice() {
         assertThatThrownBy(() -> Engine.use("nd4j", "tpu"))
                 .isInstanceOf(CodedException.class)
                 .hasMessage("The device must be cpu or cuda, not tpu; set asyndgan.engine.device (--device)."

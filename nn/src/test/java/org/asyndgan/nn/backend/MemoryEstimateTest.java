@@ -9,7 +9,7 @@ class MemoryEstimateTest {
     private static final long MEBIBYTE = 1 << 20;
 
     @Test
-    void saysWhatIsMissing() {
+    void reportsWhatIsMissing() {
         var need = new MemoryEstimate(800 * MEBIBYTE, 300 * MEBIBYTE);
 
         assertThat(need.shortage(1000 * MEBIBYTE, 2000 * MEBIBYTE)).isEmpty();
@@ -25,7 +25,7 @@ class MemoryEstimateTest {
     void countsImagesOnTheHeap() {
         var need = new MemoryEstimate(100 * MEBIBYTE, 300 * MEBIBYTE).plusImages(2900 * MEBIBYTE);
 
-        // 3000 MiB and a quarter to spare are 3.7 GiB.
+        // 3000 MiB plus a 25 % margin are 3.7 GiB.
         assertThat(need.shortage(1000 * MEBIBYTE, 9000 * MEBIBYTE))
                 .contains("Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; raise the limit"
                         + " with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");

@@ -24,7 +24,7 @@ class PositionFactorTest {
     }
 
     @Test
-    void showsASingleBit() {
+    void detectsASingleBitFlip() {
         for (int bit = 0; bit < Float.SIZE; bit++) {
             float[] changed = NUMBERS.clone();
             changed[1] = Float.intBitsToFloat(Float.floatToRawIntBits(changed[1]) ^ 1 << bit);
@@ -34,13 +34,13 @@ class PositionFactorTest {
     }
 
     @Test
-    void showsNumbersThatChangedPlaces() {
+    void detectsSwappedValues() {
         assertThat(checksum(-2, 0.5f, 3, 0.25f, 0.25f, 0.25f)).isNotEqualTo(checksum(NUMBERS));
     }
 
     /** Differences of +1, -2 and +1 ulp, which would cancel with regular factors. */
     @Test
-    void showsRegularDifferences() {
+    void detectsRegularDifferences() {
         float[] changed = NUMBERS.clone();
         changed[3] = Math.nextUp(0.25f);
         changed[4] = Float.intBitsToFloat(Float.floatToRawIntBits(0.25f) - 2);

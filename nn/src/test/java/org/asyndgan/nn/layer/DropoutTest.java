@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 class DropoutTest {
 
     private static final int CHANNELS = 8;
-    private static final int SIZE = 31; // a plane is not a multiple of the lanes drawn together
+    private static final int SIZE = 31; // a plane is not a multiple of the lanes sampled together
 
     @Test
-    void drawsTheSameForASampleInAnyCompany() {
+    void aSamplesMaskIsIndependentOfItsBatch() {
         float[] alone = dropped(0.5, 0, 42);
         float[] inCompany = dropped(0.5, 0, 7, 42, 9);
 
@@ -23,7 +23,7 @@ class DropoutTest {
     }
 
     @Test
-    void drawsDifferentlyForAnotherSeedAndAnotherLayer() {
+    void masksDifferBySeedAndLayer() {
         assertThat(dropped(0.5, 0, 42)).isNotEqualTo(dropped(0.5, 0, 43)).isNotEqualTo(dropped(0.5, 1, 42));
     }
 

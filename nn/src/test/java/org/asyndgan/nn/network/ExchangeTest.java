@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our weights in PyTorch's networks give the same output, and come back the same. */
+/** Exported weights give the same output in PyTorch, and are unchanged when imported again. */
 @Tag("long")
 class ExchangeTest {
 

@@ -13,7 +13,7 @@ class GoingOnTest {
     private static final int STEPS = 6;
 
     @Test
-    void anotherNetworkGoesOnFromASnapshotWithTheSameBits() {
+    void anotherNetworkResumesFromASnapshotBitForBit() {
         float[] expected;
         float[] weights;
         AdamState moments;

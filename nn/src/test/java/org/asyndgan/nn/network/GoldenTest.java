@@ -32,8 +32,8 @@ class GoldenTest {
     private static final double RATE = 2e-3;
 
     /**
-     * Biases before InstanceNorm have gradient 0 but for rounding, and Adam turns rounding into steps:
-     * tensors with less than this part of the whole gradient are not compared after a step.
+     * A bias before InstanceNorm has a gradient of pure rounding error, which Adam amplifies. Tensors below this
+     * fraction of the whole gradient are not compared after a step.
      */
     private static final double DEAD = 1e-5;
 

@@ -9,18 +9,18 @@ import org.junit.jupiter.api.Test;
 class LearningRateTest {
 
     @Test
-    void staysAndThenFallsInALine() {
+    void isConstantAndThenDecaysLinearly() {
         var rate = new LearningRate(0.4, 0.5);
 
         assertThat(rate.at(49, 100)).isEqualTo(0.4);
         assertThat(rate.at(50, 100)).isEqualTo(0.4);
-        // Half of the falling half is left.
+        // Halfway through the decay.
         assertThat(rate.at(75, 100)).isCloseTo(0.2, within(1e-12));
         assertThat(rate.at(99, 100)).isCloseTo(0.008, within(1e-12));
     }
 
     @Test
-    void fallsAsAPowerOfWhatIsLeft() {
+    void decaysPolynomially() {
         var rate = new LearningRate(0.4, 0, 0.9);
 
         assertThat(rate.at(0, 100)).isEqualTo(0.4);

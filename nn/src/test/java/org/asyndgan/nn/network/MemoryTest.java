@@ -17,7 +17,7 @@ class MemoryTest {
     private static final long MEBIBYTE = 1 << 20;
 
     @Test
-    void theNeedOfASmallNetworkIsWhatCountingByHandGives() {
+    void theEstimateForASmallNetworkMatchesAManualCount() {
         // One level: 4 × 4 convolution, stride 2, 1 → 1 map, bias (17); 1 → 2, stride 1 (32 + 2 bias),
         // norm (4); 2 → 1 (32 + 1): 88 parameters, the largest tensor 32.
         // Maps of an 8 × 8 input: 64, 16, 2 · 9, 2 · 9 after the norm, 4; with gradients 2 · 120.
@@ -36,7 +36,7 @@ class MemoryTest {
     }
 
     @Test
-    void theNeedGrowsWithTheBatchButTheParametersDoNot() {
+    void theEstimateGrowsWithTheBatchButTheParametersDoNot() {
         MemoryEstimate one = PAPER.memory(1, 256, 256);
         MemoryEstimate two = PAPER.memory(2, 256, 256);
 

@@ -21,7 +21,7 @@ class NetworkContractTest {
     }
 
     @Test
-    void drawsASampleAlikeInAnyCompany() {
+    void aSamplesOutputIsIndependentOfItsBatch() {
         FloatTensor pair = masks(2);
 
         FloatTensor both = generator.forward(pair, 5, 6);
@@ -34,7 +34,7 @@ class NetworkContractTest {
     }
 
     @Test
-    void addsGradientsUp() {
+    void accumulatesGradients() {
         FloatTensor dy = generator.forward(masks(1), 5);
         generator.accumulateGradients(dy);
         float[] once = generator.parameters().gradients();
@@ -48,7 +48,7 @@ class NetworkContractTest {
     }
 
     @Test
-    void leavesParameterGradientsAloneWhenAskedForTheInputs() {
+    void inputGradientsLeaveParameterGradientsUnchanged() {
         FloatTensor dy = generator.forward(masks(1), 5);
 
         FloatTensor gradient = generator.inputGradient(dy);

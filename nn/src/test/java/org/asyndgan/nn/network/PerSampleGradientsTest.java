@@ -35,7 +35,7 @@ class PerSampleGradientsTest {
 
     @ParameterizedTest
     @MethodSource("networks")
-    void areWhatEachRowAloneWouldHave(Architecture architecture) {
+    void matchSeparatePassesPerRow(Architecture architecture) {
         try (Network network = architecture.open(1)) {
             NamedTensors x = ExampleTensors.inputs(architecture, ROWS, SIDE, SIDE);
             long[] seeds = {5, 6, 7};

@@ -77,7 +77,7 @@ class SafeTensorsTest {
     }
 
     @Test
-    void refusesOffsetsThatAreNone() throws IOException {
+    void refusesInvalidOffsets() throws IOException {
         for (String offsets : new String[] {"[0]", "[0,99999999999]", "[]", "7"}) {
             Path file = write("{\"x\":{\"dtype\":\"F32\",\"shape\":[2],\"data_offsets\":" + offsets + "}}", 8);
 

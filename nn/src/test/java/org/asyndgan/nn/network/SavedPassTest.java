@@ -37,7 +37,7 @@ class SavedPassTest {
     }
 
     @BeforeEach
-    void needsMemoryThatIsKnown() {
+    void requireKnownMemory() {
         assumeThat(Engine.backend().isOnHost()).isTrue();
     }
 
@@ -49,7 +49,7 @@ class SavedPassTest {
     /** Three passes with other weights each, the second of another shape. */
     @ParameterizedTest
     @MethodSource("kinds")
-    void hasTheGradientsThatItWouldHaveHadAtOnce(Kind kind) {
+    void givesTheSameGradientsAsAnImmediateBackwardPass(Kind kind) {
         try (Network atOnce = kind.network().get();
                 Network later = kind.network().get()) {
             Adam first = new Adam(atOnce.parameters(), AdamSettings.GAN);
@@ -93,7 +93,7 @@ class SavedPassTest {
     }
 
     @Test
-    void leavesItsMemoryToOthersOnceItIsClosed() {
+    void freesItsMemoryWhenClosed() {
         try (Network network = generator()) {
             NamedTensors first = forward(network, input(1, 0), 5);
             for (int pass = 0; pass < 50; pass++) {
@@ -107,7 +107,7 @@ class SavedPassTest {
     }
 
     @Test
-    void changesPlacesWithTheLastOne() {
+    void swapsWithTheLatestPass() {
         try (Network network = generator()) {
             NamedTensors first = forward(network, input(1, 0), 5);
             float[] ofFirst = gradient(network, first);
@@ -125,7 +125,7 @@ class SavedPassTest {
     }
 
     @Test
-    void isNothingWithoutAPass() {
+    void isEmptyWithoutAForwardPass() {
         try (Network network = generator()) {
             assertThat(network.keep()).isEmpty();
             forward(network, input(1, 0));
@@ -136,7 +136,7 @@ class SavedPassTest {
     }
 
     @Test
-    void wantsItsOwnWeightsBack() {
+    void requiresItsOriginalWeights() {
         try (Network network = generator()) {
             NamedTensors y = forward(network, input(1, 0));
             SavedPass kept = network.keep().orElseThrow();
@@ -152,7 +152,7 @@ class SavedPassTest {
     }
 
     @Test
-    void isOverOnceItIsClosedOrResumed() {
+    void isInvalidOnceClosedOrResumed() {
         try (Network network = generator()) {
             NamedTensors y = forward(network, input(1, 0));
             SavedPass closed = network.keep().orElseThrow();

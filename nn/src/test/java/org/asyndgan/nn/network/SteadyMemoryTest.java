@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class SteadyMemoryTest {
 
-    /** The whole length, 10,000 steps, is what -Dnn.steady.steps=10000 runs. */
+    /** Use -Dnn.steady.steps=10000 for the full test. */
     private static final String STEPS = System.getProperty("nn.steady.steps", "2000");
 
     @Test

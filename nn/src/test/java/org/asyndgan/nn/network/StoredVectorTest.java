@@ -27,7 +27,7 @@ class StoredVectorTest {
     }
 
     @Test
-    void staysWhatItWasWhileTheNetworkLearns() {
+    void isUnchangedByTraining() {
         float[] before = parameters.values();
         FloatTensor drawn = network.forward(masks(), 5);
         StoredVector stored = parameters.stored();
@@ -48,19 +48,19 @@ class StoredVectorTest {
     }
 
     @Test
-    void assigningWhatTheNetworkHasChangesNothing() {
+    void assigningTheCurrentWeightsChangesNothing() {
         StoredVector stored = parameters.stored();
         FloatTensor y = network.forward(masks(), 5);
 
         parameters.assign(stored);
         parameters.assign(stored.copy());
 
-        // A change would have made the pass worthless, and its gradients an error.
+        // A change would invalidate the forward pass, and the backward pass would throw.
         assertThat(network.inputGradient(y).shape()).containsExactly(1, 2, 16, 16);
     }
 
     @Test
-    void assigningWhatHasChangedSinceTakesItOver() {
+    void assigningAModifiedVectorUpdatesTheNetwork() {
         StoredVector average = parameters.stored();
         parameters.assign(average);
         average.updateAverage(parameters.store(numbers(1)), 0.5);

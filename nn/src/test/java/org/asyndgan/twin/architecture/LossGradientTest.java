@@ -122,7 +122,7 @@ class LossGradientTest {
     }
 
     @Test
-    void crossEntropyOfLogitsFarOutIsFinite() {
+    void crossEntropyOfExtremeLogitsIsFinite() {
         DoubleTensor logits = DoubleTensor.of(new double[] {1000, -1000}, 2);
 
         // log(1 + e⁻¹⁰⁰⁰) = 0 and log(1 + e¹⁰⁰⁰) = 1000, whose mean is 500

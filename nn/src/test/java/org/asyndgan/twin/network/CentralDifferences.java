@@ -13,8 +13,8 @@ import org.asyndgan.twin.graph.NamedTensors;
 final class CentralDifferences {
 
     /**
-     * h, and another in case the first will not do: a short step drowns a derivative of 0 in rounding,
-     * a long one steps over the kink of a ReLU. A wrong derivative disagrees with both.
+     * Two step sizes h: a small one suffers from rounding, a large one from the kink of a ReLU. A wrong derivative
+     * fails both.
      */
     private static final double[] STEPS = {1e-6, 6e-6};
 
@@ -22,7 +22,7 @@ final class CentralDifferences {
     /** Derivatives smaller than this, beside outputs of about 1, are compared absolutely. */
     private static final double SMALL = 1e-3;
 
-    /** At most so many elements are tried, spread evenly. */
+    /** The maximum number of elements to check, evenly spaced. */
     private static final int TRIED = 150;
 
     private CentralDifferences() {}

@@ -72,7 +72,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void takesAllStepsOnceTheReleaseIsWholeAndScoresOnAllPairs() throws IOException {
+    void trainsOnceTheDataSetIsCompleteAndScoresAllCases() throws IOException {
         try (SegmenterTask task = open("state", false)) {
             SyntheticSample last = topic.removeLast();
             assertThat(IntStream.range(0, 4).map(turn -> task.pollOnce())).containsExactly(1, 1, 0, 0);
@@ -124,7 +124,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void comparesWithOwnPairsAndPublishesNothingOfThoseNetworks() {
+    void comparesWithOwnCasesAndPublishesNothingOfThoseNetworks() {
         runToEnd("state", true);
 
         assertThat(result.scores())
@@ -137,7 +137,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void writesTheSameNetworksAfterAKillOrAStopAtAnyTurn() {
+    void writesTheSameNetworksAfterAKillOrAStopAtAnyPoll() {
         int allTurns = runToEnd("quiet", true);
 
         for (int turns = 0; turns < allTurns; turns++) {
@@ -173,8 +173,8 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void repeatsOnlyTrainingsWhosePairsHaveChanged() throws IOException {
-        // A turn for each sample, step and score.
+    void repeatsOnlyTrainingsWhoseCasesHaveChanged() throws IOException {
+        // One poll per sample, step and score.
         assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3 * STEPS + 3);
         assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3);
 
@@ -183,7 +183,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void goesOnWhenASnapshotCannotBeWritten() throws IOException {
+    void continuesWhenASnapshotCannotBeWritten() throws IOException {
         Files.createDirectories(folder.resolve("state/snapshot-000000000001.safetensors.new/in-the-way"));
 
         runToEnd("state", false);
@@ -212,7 +212,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void keepsTrainingPairsOnlyIfAsked() {
+    void keepsTrainingCasesOnlyIfAsked() {
         var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
 
@@ -236,7 +236,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void refusesOwnPairsThatAreNotThere() throws IOException {
+    void refusesOwnCasesThatAreMissing() throws IOException {
         Path site = writeSite("north", 1);
         Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null, null);

@@ -22,7 +22,7 @@ class GradientBytesTest {
     private static final SiteId MERCY = new SiteId("mercy");
 
     @Property
-    void loseLessThanAStepOfTheirMap(@ForAll @Size(24) List<@FloatRange(min = -3e30f, max = 3e30f) Float> elements) {
+    void errorIsBelowOneQuantisationStep(@ForAll @Size(24) List<@FloatRange(min = -3e30f, max = 3e30f) Float> elements) {
         FloatTensor gradient = tensor(elements, 2, 3, 2, 2);
 
         TensorField written = encode(gradient, batch(7));
@@ -37,7 +37,7 @@ class GradientBytesTest {
     }
 
     @Test
-    void areRightInTheMean() {
+    void roundingIsUnbiased() {
         FloatTensor gradient = FloatTensor.adopt(new float[] {127, 0.25f, -0.7f, 3.5f}, 1, 1, 2, 2);
         double[] sums = new double[4];
         int batches = 10_000;
@@ -49,7 +49,7 @@ class GradientBytesTest {
             }
         }
 
-        // The standard error of a coin's mean is at most 0.005; the numbers are the same in every run.
+        // The standard error of the Bernoulli mean is at most 0.005; the seed is fixed.
         for (int i = 0; i < 4; i++) {
             assertThat(sums[i] / batches).isCloseTo(gradient.at(i), within(0.02));
         }
@@ -63,14 +63,14 @@ class GradientBytesTest {
     }
 
     @Test
-    void ofAMapOfZerosAreZeros() {
+    void preserveZeros() {
         FloatTensor nothing = FloatTensor.adopt(new float[4], 1, 1, 2, 2);
 
         assertThat(decode(encode(nothing, batch(0)))).isEqualTo(nothing);
     }
 
     @Test
-    void keepWhatIsNotANumberApart() {
+    void isolateNaN() {
         FloatTensor broken = FloatTensor.adopt(new float[] {Float.NaN, Float.NEGATIVE_INFINITY, -127, 127}, 1, 1, 2, 2);
 
         FloatTensor read = decode(encode(broken, batch(0)));
@@ -82,7 +82,7 @@ class GradientBytesTest {
     }
 
     @Test
-    void reachAsFarAsFloats() {
+    void coverTheFloatRange() {
         FloatTensor largest = FloatTensor.adopt(new float[] {Float.MAX_VALUE, -Float.MAX_VALUE, 0, 0}, 1, 1, 2, 2);
 
         FloatTensor read = decode(encode(largest, batch(0)));

@@ -35,7 +35,7 @@ import org.asyndgan.schemas.VersionField;
 import org.asyndgan.transport.Decoded;
 import org.junit.jupiter.api.Test;
 
-/** Each case changes one field of a valid message. The run has one grey image of 16 x 16 a batch, and 2 classes. */
+/** Each case changes one field of a valid message. The run has one grey 16 x 16 image per batch, and 2 classes. */
 class InvalidMessagesTest {
 
     private static final SiteId MERCY = new SiteId("mercy");

@@ -20,7 +20,7 @@ import org.asyndgan.transport.SharedStack;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A client of Confluent's registry that shares no line with ours, in another language, reads our records. */
+/** An independent Schema Registry client in another language reads our records. */
 @Tag("long")
 class OtherLanguageIT {
 

@@ -53,7 +53,7 @@ import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.SharedStack;
 
-/** Every message comes back as it was, through its record and through that record's bytes. */
+/** Every message survives a round trip through its Avro record and bytes. */
 class RoundTripIT {
 
     private static final SiteId MERCY = new SiteId("mercy");

@@ -104,7 +104,7 @@ class SchemaRegistryIT {
     }
 
     @Test
-    void refusesWhatIsNoMessageOfTheTopic() {
+    void refusesAnInvalidMessageForTheTopic() {
         byte[] bytes = written();
 
         for (byte[] other :
@@ -144,7 +144,7 @@ class SchemaRegistryIT {
     }
 
     @Test
-    void throwsForNoChangedByteOfASitesRecord() {
+    void neverThrowsForACorruptedByteInASitesRecord() {
         registry.register();
         var gradient = new SiteGradient(
                 new BatchId(MERCY, 1),
@@ -170,7 +170,7 @@ class SchemaRegistryIT {
         }
     }
 
-    /** None of these answers may turn a sound record into a dead letter. */
+    /** None of these responses may turn a valid record into a dead letter. */
     @ParameterizedTest
     @CsvSource({
         "200, true, is not a schema registry, ADG-102",

@@ -43,7 +43,7 @@ class ConversationIT {
     }
 
     @Test
-    void goesFromTheFirstManifestToTheReleasedSamples() {
+    void goesFromTheFirstManifestToThePublishedSamples() {
         SiteLink site = run.site(MERCY);
         site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1)), () -> {});
         site.present(manifest(MERCY, "a"));
@@ -201,7 +201,7 @@ class ConversationIT {
     }
 
     @Test
-    void watchersSeeTheCentresEventsAndWhatEachSiteTellsOfItself() {
+    void watchersSeeTheEventsOfTheCentreAndEachSite() {
         LossyOutbox<RunEvent> centre = run.open(LossyOutbox.events(run.link, SETTINGS));
         centre.send(event("generator", 1));
         run.write(run.topics.events(MERCY), null, garbage());

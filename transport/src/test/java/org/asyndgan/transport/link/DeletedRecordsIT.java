@@ -56,7 +56,7 @@ class DeletedRecordsIT {
     }
 
     @Test
-    void theGeneratorHearsOfDeletedAnswersBeforeTheNextOne() {
+    void theGeneratorIsNotifiedOfDeletedAnswersBeforeTheNextOne() {
         SiteLink site = run.site(MERCY);
         IntStream.range(0, 4).forEach(i -> site.answer(gradient(MERCY, i), i + 1L));
         GeneratorLink generator = run.generator();
@@ -77,7 +77,7 @@ class DeletedRecordsIT {
     }
 
     @Test
-    void aSiteHearsOfADeletedBatchButNotOfADeletedMarker() {
+    void aSiteIsNotifiedOfADeletedBatchButNotOfADeletedMarker() {
         GeneratorLink generator = run.generator();
         // Batches at 0 and 2, markers at 1 and 3.
         generator.commit(fold(0), List.of(batch(MERCY, 0)));

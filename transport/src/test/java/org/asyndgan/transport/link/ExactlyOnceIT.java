@@ -64,7 +64,7 @@ class ExactlyOnceIT {
     }
 
     @Test
-    void aSiteGoesOnAfterItsLastReadableAnswer() {
+    void aSiteContinuesAfterItsLastReadableAnswer() {
         run.generator().commit(fold(0), List.of(batch(MERCY, 0), batch(MERCY, 1), batch(MERCY, 2)));
         SiteLink before = run.site(MERCY);
         assertThat(before.answered()).isZero();
@@ -135,7 +135,7 @@ class ExactlyOnceIT {
     }
 
     @Test
-    void aSiteThatTheGeneratorWasNotToldOfIsAWrongSettingAndNoLostLog() {
+    void anUnconfiguredSiteIsASettingsErrorAndNotALostLog() {
         run.generator().commit(fold(1), List.of());
         GeneratorLink other = run.open(new GeneratorLink(run.link, SETTINGS, List.of(ST_MARY)));
         String message =

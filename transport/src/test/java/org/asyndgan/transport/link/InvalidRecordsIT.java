@@ -36,7 +36,7 @@ import org.asyndgan.transport.codec.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An invalid record stops nobody and holds up nobody, unless it lies in the journal. */
+/** An invalid record neither stops nor delays a worker, unless it is in the journal. */
 class InvalidRecordsIT {
 
     private static final String NO_AVRO = "does not begin with the magic byte 0 and a schema's id";
@@ -50,7 +50,7 @@ class InvalidRecordsIT {
     }
 
     @Test
-    void bytesThatAreNoMessageStopNoWorker() {
+    void undecodableBytesStopNoWorker() {
         run.write(run.topics.sites(MERCY), "mercy", garbage());
         run.write(run.topics.masks(MERCY), "m1", null);
         run.write(run.topics.gradients(MERCY), null, garbage());
@@ -95,7 +95,7 @@ class InvalidRecordsIT {
     }
 
     @Test
-    void aSiteCannotSpeakForAnother() {
+    void aSiteCannotImpersonateAnother() {
         Topic<SiteManifest> own = run.topics.sites(MERCY);
         run.write(own, "st-mary", run.registry.write(own, manifest(MERCY, "a")));
         run.write(run.topics.gradients(MERCY), List.of(new PositionedAnswer(gradient(ST_MARY, 0), 1)));

@@ -57,7 +57,7 @@ class LoopsIT {
     }
 
     @Test
-    void aGeneratorStoppedForLongerThanRetentionGoesOn() {
+    void aGeneratorStoppedForLongerThanRetentionContinues() {
         trainThreeSteps();
         loop.snapshot();
         sites.values().forEach(site -> until(() -> site.pollOnce() > 0, () -> {}));
@@ -77,7 +77,7 @@ class LoopsIT {
     }
 
     @Test
-    void aSiteKilledAndAwayForLongerThanRetentionGetsBatchesAgain() {
+    void aSiteKilledAndOfflineForLongerThanRetentionGetsBatchesAgain() {
         trainThreeSteps();
         run.deleteAllRecords(run.topics.synthetic(MERCY));
         run.deleteAllRecords(run.topics.gradients(MERCY));
@@ -90,7 +90,7 @@ class LoopsIT {
     }
 
     @Test
-    void aGeneratorKilledAndAwayForLongerThanRetentionBeginsANewEpoch() {
+    void aGeneratorKilledAndOfflineForLongerThanRetentionBeginsANewEpoch() {
         trainThreeSteps();
         SITES.forEach(site -> run.deleteAllRecords(run.topics.gradients(site)));
 
@@ -170,7 +170,7 @@ class LoopsIT {
         sites.get(site).recover();
     }
 
-    /** The clock stands still, so only the first snapshot is saved unasked. */
+    /** The clock is fixed, so only the first snapshot is saved automatically. */
     private SnapshotSchedule snapshots(String worker) {
         var folder = new SnapshotFolder(state.resolve(worker), TrainingIdentity.of(SETTINGS, worker), warning -> {});
         return new SnapshotSchedule(folder, () -> 0, SiteObserver.NONE);

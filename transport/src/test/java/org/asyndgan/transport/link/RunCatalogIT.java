@@ -127,7 +127,7 @@ class RunCatalogIT {
     }
 
     @Test
-    void aGeneratorHearsOfRevocationsOfItsSitesAtItsStartAndAtWork() {
+    void aGeneratorSeesRevocationsAtStartupAndWhileRunning() {
         RunAdmin.setRevoked(run.link, new SiteId("elsewhere"), true);
         RunAdmin.setRevoked(run.link, MERCY, true);
         GeneratorLink generator = run.generator();

@@ -108,7 +108,7 @@ final class TestRun implements AutoCloseable {
         }
     }
 
-    /** Polls until enough has come, and once more to see what should not come. */
+    /** Polls until enough records have arrived, and once more to catch unexpected ones. */
     static <T> List<T> atLeast(int count, Supplier<List<T>> poll) {
         List<T> all = new ArrayList<>();
         until(() -> all.size() >= count, () -> all.addAll(poll.get()));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lone broker that is stopped under busy writers, again and again, forgets to end some transaction before long. */
+/** Repeatedly stopping a single broker under load eventually leaves a hanging transaction. */
 @Tag("long")
 class HangingTransactionsIT {
 
@@ -42,7 +42,7 @@ class HangingTransactionsIT {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void aTransactionThatTheBrokerForgotToEndEndsAsItWasMeantTo() throws Exception {
+    void aHangingTransactionEndsWithItsIntendedOutcome() throws Exception {
         try (LocalBroker broker = startedBroker();
                 Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
             List<Writer> writers = IntStream.range(0, WRITERS)
@@ -65,7 +65,7 @@ class HangingTransactionsIT {
             Writer forgotten = hanging.get(1);
             // The broker may have ended it in one of its topics before the stop.
             List<TopicPartition> open = forgotten.open(admin);
-            forgotten.makesTheBrokerForget();
+            forgotten.provokeHangingTransaction();
             assertThatThrownBy(forgotten::checkAll)
                     .isInstanceOf(TransportException.class)
                     .hasMessage("A transaction of " + forgotten.name + " hangs in " + open
@@ -136,7 +136,7 @@ class HangingTransactionsIT {
                     atWork.arriveAndAwaitAdvance();
                 }
             } catch (TransportException e) {
-                // Whether the write counts shows when the id is taken over.
+                // The write's outcome is known once another producer takes over the id.
             } finally {
                 atWork.arriveAndDeregister();
             }
@@ -152,7 +152,7 @@ class HangingTransactionsIT {
             committed.add(number);
         }
 
-        /** Whether a transaction is open that the broker takes for ended. */
+        /** Whether a transaction is still open although the broker considers it complete. */
         boolean hangs(Admin admin) throws Exception {
             TransactionState state = admin.describeTransactions(List.of(name))
                     .description(name)
@@ -165,7 +165,7 @@ class HangingTransactionsIT {
             return Transactions.openAmong(partitions, admin, broker);
         }
 
-        void makesTheBrokerForget() {
+        void provokeHangingTransaction() {
             try (var producer = LogWriter.producer(broker, Transactions.properties(broker, name, 1))) {
                 producer.initTransactions();
             }

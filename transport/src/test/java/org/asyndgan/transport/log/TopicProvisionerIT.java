@@ -33,7 +33,7 @@ class TopicProvisionerIT {
     }
 
     @Test
-    void makesEveryTopicOnceAndThenFindsItInOrder() throws Exception {
+    void createsEveryTopicOnceAndThenValidatesIt() throws Exception {
         var topics = topics("made").all(List.of(MERCY));
 
         provisioner.provision(topics);
@@ -72,7 +72,7 @@ class TopicProvisionerIT {
     }
 
     @Test
-    void refusesTopicsThatOthersMadeInAnotherWay() throws Exception {
+    void refusesExistingTopicsWithOtherSettings() throws Exception {
         Topics topics = topics("foreign");
 
         assertUnsuitable(topics.journal(), 3, Map.of(), "3 partitions where 1");

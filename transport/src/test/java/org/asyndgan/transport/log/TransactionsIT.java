@@ -20,7 +20,7 @@ class TransactionsIT {
 
     /** Kafka's producer may otherwise end a transaction before it has sent the record, and call that a success. */
     @Test
-    void askForTheEndOnceTheBrokerHasTheRecords() throws Exception {
+    void commitsOnlyAfterTheRecordsAreAcknowledged() throws Exception {
         BrokerSettings shared = SharedStack.broker();
         var broker = new BrokerSettings(
                 shared.bootstrapServers(),
@@ -44,7 +44,7 @@ class TransactionsIT {
         return List.of(new ProducerRecord<>("answers", "answer", new byte[1]));
     }
 
-    /** Looks, while the broker's word for a record is still on its way to the thread that wrote it, what that thread waits in. */
+    /** Records where the writing thread waits while an acknowledgement is pending. */
     public static final class WhatTheWriterDoes implements ProducerInterceptor<String, byte[]> {
 
         private static final Queue<List<String>> SEEN = new ConcurrentLinkedQueue<>();

@@ -12,7 +12,7 @@ class PageFilesTest {
     private final PageFiles files = new PageFiles(PageFilesTest.class, "/", Set.of("index.html"));
 
     @Test
-    void serveNothingThatIsNotNamed() {
+    void serveOnlyListedFiles() {
         for (String name : Set.of("application.yml", "../application.yml", "page.css/", "vendor/", "")) {
             assertThat(files.of(name).code()).as(name).isEqualTo(404);
         }

@@ -24,7 +24,7 @@ class LinkPropertiesTest {
             "asyndgan.link.dangerously-allow-plain-text", "true");
 
     @Test
-    void takesDefaultsForAllThatNeedNotBeGiven() {
+    void usesDefaultsForOptionalSettings() {
         LinkSettings link = bound(Map.of()).settings();
 
         assertThat(link.federation()).isEqualTo("asyndgan");
@@ -116,7 +116,7 @@ class LinkPropertiesTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"plaintext", "sasl_plaintext", "SASL_PLAINTEXT ", "Plaintext"})
-        void plainTextHoweverKafkasClientsLetItBeWritten(String protocol) {
+        void plainTextInAnySpellingThatKafkaAccepts(String protocol) {
             assertThatThrownBy(() -> bound(Map.of(
                                     "asyndgan.link.kafka.security.protocol",
                                     protocol,
@@ -147,7 +147,7 @@ class LinkPropertiesTest {
         }
 
         @Test
-        void aNameThatIsNoTopicName() {
+        void anInvalidTopicName() {
             assertThatThrownBy(() ->
                             bound(Map.of("asyndgan.link.federation", "My Run")).settings())
                     .hasMessageContainingAll("asyndgan.link", "My Run")
@@ -174,20 +174,20 @@ class LinkPropertiesTest {
         }
 
         @Test
-        void kafkaSettingsThatDeliveryHangsOn() {
+        void kafkaSettingsThatAffectDeliveryGuarantees() {
             assertThatThrownBy(() -> bound(Map.of("asyndgan.link.kafka.isolation.level", "read_uncommitted"))
                             .settings())
                     .hasMessageContainingAll("asyndgan.link", "isolation.level", "ADG-503");
         }
 
         @Test
-        void aSettingThatThereIsNot() {
+        void anUnknownSetting() {
             assertThatThrownBy(() -> bound(Map.of("asyndgan.link.broker", "localhost:9092")))
                     .hasMessageContainingAll("ADG-504", "asyndgan.link.broker;", "asyndgan.link.brokers");
         }
 
         @Test
-        void aTimeThatIsNone() {
+        void anInvalidDuration() {
             assertThatThrownBy(() ->
                             Settings.bind(arguments(Map.of("asyndgan.http.linger", "soon")), HttpProperties.class))
                     .hasMessage("Setting asyndgan.http.linger is \"soon\", which is not a duration such as 30s"
