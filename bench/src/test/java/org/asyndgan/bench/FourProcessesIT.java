@@ -34,34 +34,34 @@ class FourProcessesIT {
         TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS, Map.of()).with("segmentation.steps", 10);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
-                Attendance attendance = new Attendance(workers, run.folder())) {
+                WorkerMonitor monitor = new WorkerMonitor(workers, run.folder())) {
             RunFolder folder = run.folder();
             workers.startAll();
-            attendance.untilStep(5);
+            monitor.untilStep(5);
 
             // The sync run waits for this site, however long the checks take.
             assertThat(workers.stop(EAST)).isZero();
-            servesHealthAndMetrics(workers, attendance);
-            refusesAGeneratorWithAnotherSeed(stack, folder, attendance);
+            servesHealthAndMetrics(workers, monitor);
+            refusesAGeneratorWithAnotherSeed(stack, folder, monitor);
             workers.start(EAST);
-            attendance.untilStep(attendance.step() + 5);
+            monitor.untilStep(monitor.step() + 5);
 
             assertThat(workers.stop(ManagedWorkers.GENERATOR))
                     .as("exit code of a generator that was not fenced")
                     .isZero();
-            assertThat(Attendance.snapshots(folder.stateOf(ManagedWorkers.GENERATOR)))
+            assertThat(WorkerMonitor.snapshots(folder.stateOf(ManagedWorkers.GENERATOR)))
                     .isNotEmpty();
             assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
                     .doesNotExist();
             workers.start(ManagedWorkers.GENERATOR);
-            attendance.until("score", workers::isDone);
+            monitor.until("score", workers::isDone);
 
-            assertThat(attendance.step()).isEqualTo(STEPS);
+            assertThat(monitor.step()).isEqualTo(STEPS);
             assertThat(UNetScore.read(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
                             .dice())
                     .isBetween(0.0, 1.0);
             for (String role : List.of(EAST, ManagedWorkers.GENERATOR)) {
-                assertThat(attendance.count(role, "replayed=0"))
+                assertThat(monitor.count(role, "replayed=0"))
                         .as("SIGTERM saved all of " + role)
                         .isEqualTo(2);
             }
@@ -70,7 +70,7 @@ class FourProcessesIT {
         }
     }
 
-    private void refusesAGeneratorWithAnotherSeed(LocalStack stack, RunFolder folder, Attendance attendance) {
+    private void refusesAGeneratorWithAnotherSeed(LocalStack stack, RunFolder folder, WorkerMonitor monitor) {
         WorkerProcess second = new Launcher(folder, TinyRun.JAVA)
                 .start(
                         "second",
@@ -81,26 +81,26 @@ class FourProcessesIT {
                                 "--state=" + root.resolve("elsewhere"),
                                 "--brokers=" + stack.broker().bootstrapServers(),
                                 "--registry=" + stack.registry().url()));
-        attendance.until("end of the second generator", () -> !second.isAlive());
+        monitor.until("end of the second generator", () -> !second.isAlive());
 
         assertThatThrownBy(second::requireHealthy).hasMessageContainingAll("seed", "(ADG-505)");
     }
 
-    private static void servesHealthAndMetrics(ManagedWorkers workers, Attendance attendance) {
+    private static void servesHealthAndMetrics(ManagedWorkers workers, WorkerMonitor monitor) {
         for (String role : List.of(ManagedWorkers.GENERATOR, "site-west", ManagedWorkers.SEGMENTER)) {
-            attendance.until(
+            monitor.until(
                     "health of " + role,
                     () -> workers.endpoint(role).isPresent()
-                            && !attendance.get(role, "/health").matches(".*(UNKNOWN|DOWN).*"));
-            assertThat(attendance.get(role, "/health"))
+                            && !monitor.get(role, "/health").matches(".*(UNKNOWN|DOWN).*"));
+            assertThat(monitor.get(role, "/health"))
                     .startsWith("200 ")
                     .contains("\"broker\":{\"name\":\"asyndgan\",\"status\":\"UP\"")
                     .contains("\"registry\":{\"name\":\"asyndgan\",\"status\":\"UP\"");
         }
-        assertThat(attendance.get(ManagedWorkers.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
-        assertThat(attendance.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
-        attendance.until(
+        assertThat(monitor.get(ManagedWorkers.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
+        assertThat(monitor.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
+        monitor.until(
                 "the trainer's wait",
-                () -> attendance.get(ManagedWorkers.SEGMENTER, "/health").contains("synthetic data set"));
+                () -> monitor.get(ManagedWorkers.SEGMENTER, "/health").contains("synthetic data set"));
     }
 }

@@ -37,14 +37,14 @@ class PrivateSiteIT {
                 .with("segmentation.steps", 1);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
-                Attendance attendance = new Attendance(workers, run.folder())) {
+                WorkerMonitor monitor = new WorkerMonitor(workers, run.folder())) {
             workers.startAll();
-            attendance.untilStep(3);
+            monitor.untilStep(3);
             workers.kill(EAST);
             workers.start(EAST);
-            attendance.until("end", workers::isDone);
+            monitor.until("end", workers::isDone);
 
-            assertThat(attendance.log(EAST)).containsPattern("replayed=[1-9]");
+            assertThat(monitor.log(EAST)).containsPattern("replayed=[1-9]");
             try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
                 RunAudit audit = RunAudit.of(run.settings(), log);
                 assertThat(audit.steps()).isEqualTo(STEPS);
@@ -55,11 +55,11 @@ class PrivateSiteIT {
 
         // The unused steps of the reserved block of 16 stay charged.
         Path ledger = run.runs().resolve("ledgers/east");
-        LedgerState book = LedgerState.read(ledger);
+        LedgerState ledgerFile = LedgerState.read(ledger);
         long charged =
-                book.charges().stream().mapToLong(LedgerState.Charge::steps).sum();
-        assertThat(charged - book.unnamed()).isEqualTo(STEPS);
-        assertThat(book.unnamed()).isLessThanOrEqualTo(16);
+                ledgerFile.charges().stream().mapToLong(LedgerState.Charge::steps).sum();
+        assertThat(charged - ledgerFile.unnamed()).isEqualTo(STEPS);
+        assertThat(ledgerFile.unnamed()).isLessThanOrEqualTo(16);
         StringWriter out = new StringWriter();
         Asyndgan.commandLine().setOut(new PrintWriter(out, true)).execute("privacy", "ledger", ledger.toString());
         // Batches of 2 out of the 7 training images.

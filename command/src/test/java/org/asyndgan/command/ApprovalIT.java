@@ -157,12 +157,12 @@ class ApprovalIT {
         List<String> arguments = new ArrayList<>(List.of("runs"));
         arguments.addAll(List.of(words));
         arguments.addAll(List.of("--state=" + folder.resolve("state"), "--name=" + site));
-        StringWriter said = new StringWriter();
+        StringWriter output = new StringWriter();
         CommandLine command =
-                Asyndgan.commandLine().setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+                Asyndgan.commandLine().setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
         int code = command.execute(arguments.toArray(String[]::new));
-        assertThat(code).as("%s", said).isEqualTo(exitCode);
-        return said.toString();
+        assertThat(code).as("%s", output).isEqualTo(exitCode);
+        return output.toString();
     }
 
     private CompletableFuture<Integer> site(SiteId site, Map<String, Object> more) {

@@ -52,21 +52,21 @@ class DatasetCommandIT {
             new UNetScore(UNetScore.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
             String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
 
-            assertThat(told(dataset)).contains("has not published", "ADG-712");
+            assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
             assertThat(out).doesNotExist();
 
             try (var generator = new GeneratorLink(link, run, sites)) {
                 generator.publishSamples(samples(3));
             }
-            assertThat(told(dataset)).contains("has not published", "ADG-712");
+            assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
             RunAdmin.finish(link, run);
-            assertThat(told(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
+            assertThat(outputOf(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
             assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
             assertThat(out.resolve("README.md"))
                     .content()
                     .contains("run tiny", "400 steps", "of 2 sites", "seed 7", "| this data set | 3 | 0.750 | 2.0 |");
 
-            assertThat(told(dataset)).contains("nothing was changed");
+            assertThat(outputOf(dataset)).contains("nothing was changed");
 
             RunSettings second = run.with("name", "second");
             RunAdmin.open(link, second, sites);
@@ -74,7 +74,7 @@ class DatasetCommandIT {
                 generator.publishSamples(samples(3));
             }
             RunAdmin.finish(link, second);
-            assertThat(told(dataset)).contains("ADG-460", "run second");
+            assertThat(outputOf(dataset)).contains("ADG-460", "run second");
         }
     }
 
@@ -105,10 +105,10 @@ class DatasetCommandIT {
                 .toList();
     }
 
-    private static String told(String... arguments) {
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said, true);
+    private static String outputOf(String... arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output, true);
         Asyndgan.commandLine().setOut(out).setErr(out).execute(arguments);
-        return said.toString();
+        return output.toString();
     }
 }

@@ -33,7 +33,7 @@ class DeadLettersCommandIT {
     private static String ofLatestRun;
 
     @BeforeAll
-    static void aRunIsOver() throws Exception {
+    static void createFinishedRun() throws Exception {
         Path run = Files.createDirectory(runs.resolve("tiny"));
         RunSettings settings = RunSettings.DEFAULT.with("name", "tiny");
         Files.writeString(run.resolve("run.json"), settings.toJson());
@@ -47,14 +47,14 @@ class DeadLettersCommandIT {
                 generator.deadLetter(mercy, Arrival.Source.ANSWERS, 0, new Rejection(Rejection.Kind.INVALID, REASON));
             }
             String[] there = {"dead-letters", "--run=tiny", "--brokers=" + brokers, "--registry=" + registry};
-            elsewhere = told(there).out();
-            ofLatestRun = told(there[0], there[2], there[3]).out();
+            elsewhere = result(there).out();
+            ofLatestRun = result(there[0], there[2], there[3]).out();
         }
     }
 
     @Test
     void listsRejectedRecordsWithReasons() {
-        Told table = told("dead-letters", "tiny", "--runs=" + runs);
+        Outcome table = result("dead-letters", "tiny", "--runs=" + runs);
 
         assertThat(table.exitCode()).isZero();
         assertThat(table.out().lines())
@@ -72,20 +72,20 @@ class DeadLettersCommandIT {
 
     @Test
     void reportsAnUnknownRun() {
-        assertThat(told("dead-letters", "other", "--runs=" + runs).error())
+        assertThat(result("dead-letters", "other", "--runs=" + runs).error())
                 .startsWith("There is no run other in " + runs + ": no file ")
                 .endsWith("(ADG-322)");
     }
 
-    private static Told told(String... arguments) {
+    private static Outcome result(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter error = new StringWriter();
         int code = Asyndgan.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(error, true))
                 .execute(arguments);
-        return new Told(code, out.toString().strip(), error.toString().strip());
+        return new Outcome(code, out.toString().strip(), error.toString().strip());
     }
 
-    private record Told(int exitCode, String out, String error) {}
+    private record Outcome(int exitCode, String out, String error) {}
 }

@@ -31,7 +31,7 @@ class ExportCommandTest {
     @TempDir
     private Path folder;
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @Test
     void writesADiscriminatorUnderTheReferencesNamesAndLayouts() throws Exception {
@@ -40,8 +40,8 @@ class ExportCommandTest {
 
         int status = export("--state", folder.toString(), "--out", file.toString());
 
-        assertThat(status).as(said.toString()).isZero();
-        assertThat(said.toString())
+        assertThat(status).as(output.toString()).isZero();
+        assertThat(output.toString())
                 .isEqualToIgnoringNewLines(
                         "Wrote the discriminator of step 7 (" + weights.length + " parameters) to " + file + ".");
         Map<String, FloatTensor> tensors = SafeTensors.read(file);
@@ -57,7 +57,7 @@ class ExportCommandTest {
                 "--state", folder.toString(), "--out", folder.resolve("x").toString());
 
         assertThat(status).isEqualTo(1);
-        assertThat(said.toString()).contains(folder.toString()).contains("(ADG-615)");
+        assertThat(output.toString()).contains(folder.toString()).contains("(ADG-615)");
         assertThat(Files.exists(folder.resolve("x"))).isFalse();
     }
 
@@ -68,7 +68,7 @@ class ExportCommandTest {
 
         assertThat(export("--state", folder.toString(), "--out", there.toString()))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains(there.toString(), "--overwrite", "ADG-614");
+        assertThat(output.toString()).contains(there.toString(), "--overwrite", "ADG-614");
         assertThat(there).hasContent("years of work");
 
         assertThat(export("--state", folder.toString(), "--out", there.toString(), "--overwrite"))
@@ -83,12 +83,12 @@ class ExportCommandTest {
 
         assertThat(export("--state", folder.toString(), "--out", out, "--average"))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains("--average", folder + " is the state folder of a site");
+        assertThat(output.toString()).contains("--average", folder + " is the state folder of a site");
 
         Files.writeString(folder.resolve("network.safetensors"), "trained");
         assertThat(export("--state", folder.toString(), "--out", out, "--average"))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains(folder + " is the state folder of a segmentation trainer, which");
+        assertThat(output.toString()).contains(folder + " is the state folder of a segmentation trainer, which");
         assertThat(Files.exists(folder.resolve("x"))).isFalse();
     }
 
@@ -97,7 +97,7 @@ class ExportCommandTest {
             float[] weights = network.parameters().values();
             var trained = new SiteDiscriminator.State(7, 7, GeneratorVersion.INITIAL, InputHashChain.NONE);
             var state = new SiteState(8, 8, 0, trained, CopyCheck.State.INITIAL);
-            new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), said::append)
+            new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), output::append)
                     .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));
             return weights;
         }
@@ -108,8 +108,8 @@ class ExportCommandTest {
         arguments[0] = "export";
         System.arraycopy(options, 0, arguments, 1, options.length);
         return Asyndgan.commandLine()
-                .setOut(new PrintWriter(said, true))
-                .setErr(new PrintWriter(said, true))
+                .setOut(new PrintWriter(output, true))
+                .setErr(new PrintWriter(output, true))
                 .execute(arguments);
     }
 }

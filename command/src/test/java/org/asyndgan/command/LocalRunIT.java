@@ -118,8 +118,8 @@ class LocalRunIT {
         Files.delete(generator);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
         // The weights of the seed do not lead to the recorded ones.
-        try (Network drawn = CentralGenerator.network(second.run())) {
-            SafeTensors.write(copy, StateDictionary.of(drawn.parameters()), Map.of());
+        try (Network seeded = CentralGenerator.network(second.run())) {
+            SafeTensors.write(copy, StateDictionary.of(seeded.parameters()), Map.of());
         }
         TinyTraining.refused("replay", "second", "--runs=" + tiny.runs());
     }

@@ -61,9 +61,9 @@ class OtherTrainingIT {
 
     @BeforeEach
     void writesADataSet() throws IOException {
-        for (int pair = 0; pair < 6; pair++) {
-            write("images", pair, 100 + pair);
-            write("labels", pair, 255);
+        for (int index = 0; index < 6; index++) {
+            write("images", index, 100 + index);
+            write("labels", index, 255);
         }
     }
 
@@ -93,9 +93,9 @@ class OtherTrainingIT {
         new SnapshotFolder(state, then, warning -> {}).save(7, Snapshot.of(Map.of()));
         Map<Path, String> before = files(state);
 
-        String said = start(worker, more);
+        String output = start(worker, more);
 
-        assertThat(said).contains(state.toString(), "seed was 99 and is now " + RUN.seed(), "(ADG-306)");
+        assertThat(output).contains(state.toString(), "seed was 99 and is now " + RUN.seed(), "(ADG-306)");
         assertThat(files(state)).isEqualTo(before);
     }
 
@@ -108,8 +108,8 @@ class OtherTrainingIT {
             "--state=" + folder.resolve("state")
         };
         PrintStream screen = System.err;
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
             int code = Asyndgan.commandLine()
                     .execute(
@@ -118,7 +118,7 @@ class OtherTrainingIT {
         } finally {
             System.setErr(screen);
         }
-        return said.toString(StandardCharsets.UTF_8);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<Path, String> files(Path folder) throws IOException {
@@ -131,14 +131,14 @@ class OtherTrainingIT {
         return contents;
     }
 
-    private void write(String kind, int pair, int value) throws IOException {
+    private void write(String kind, int index, int value) throws IOException {
         BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
-        for (int x = 0; x < SIDE / 2 + pair; x++) {
+        for (int x = 0; x < SIDE / 2 + index; x++) {
             for (int y = 0; y < SIDE; y++) {
                 picture.getRaster().setSample(x, y, 0, value);
             }
         }
-        Path file = folder.resolve("data/mercy").resolve(kind).resolve(pair + ".png");
+        Path file = folder.resolve("data/mercy").resolve(kind).resolve(index + ".png");
         Files.createDirectories(file.getParent());
         assertThat(ImageIO.write(picture, "png", file.toFile())).isTrue();
     }

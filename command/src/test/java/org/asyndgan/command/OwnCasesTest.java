@@ -33,10 +33,10 @@ class OwnCasesTest {
     void combinesVolumesInTheRunsChannelOrderWithRenumberedLabels() throws IOException {
         TestSamples.export(root, TestSamples.VOLUMES, 3);
 
-        String said = combine(volumes());
+        String output = combine(volumes());
 
         Path out = root.resolve("out");
-        assertThat(said).contains("1 training and 1 test", "1 cases of mercy lack the channel ct");
+        assertThat(output).contains("1 training and 1 test", "1 cases of mercy lack the channel ct");
         Slices a = read(out.resolve("imagesTr/a_0000.nii.gz"), out.resolve("imagesTr/a_0001.nii.gz"));
         assertThat(a.channels().get(0)[0]).containsExactly(-1024, 40, 50, 60);
         assertThat(a.channels().get(1)[0]).containsExactly(0.5f, 1, 2, 3);
@@ -180,12 +180,12 @@ class OwnCasesTest {
     }
 
     private String run(String[] flags, String... command) {
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said, true);
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output, true);
         String[] arguments = Stream.of(command, flags, new String[] {"--out=" + root.resolve("out")})
                 .flatMap(Stream::of)
                 .toArray(String[]::new);
         Asyndgan.commandLine().setOut(out).setErr(out).execute(arguments);
-        return said.toString();
+        return output.toString();
     }
 }

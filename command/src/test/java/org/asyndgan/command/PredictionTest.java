@@ -77,10 +77,10 @@ class PredictionTest {
         save(square(SIDE * 3 - 5, SIDE * 2 + 3, false), "wide.png");
         save(square(SIDE * 2, SIDE * 4, false), "tall.TIF");
 
-        Told told = predict();
+        Outcome result = predict();
 
-        assertThat(told.exitCode()).as(told.error()).isZero();
-        assertThat(told.error()).isEmpty();
+        assertThat(result.exitCode()).as(result.error()).isZero();
+        assertThat(result.error()).isEmpty();
         assertFindsTheSquare("wide.png", SIDE * 3 - 5, SIDE * 2 + 3, 77);
         assertFindsTheSquare("tall.png", SIDE * 2, SIDE * 4, 77);
     }
@@ -282,7 +282,7 @@ class PredictionTest {
 
         for (Path input : List.of(file, folder.resolve("nrrd"), series)) {
             images = input;
-            assertThat(predict()).as(input.toString()).isEqualTo(new Told(0, ""));
+            assertThat(predict()).as(input.toString()).isEqualTo(new Outcome(0, ""));
         }
 
         assertThat(out.toFile().list()).containsExactlyInAnyOrder("a.nii.gz", "b.nii.gz", "c.nii.gz", "d.nii.gz");
@@ -305,7 +305,7 @@ class PredictionTest {
         assertThat(out).isEmptyDirectory();
 
         Files.delete(images.resolve("case_8_0001.nii"));
-        assertThat(predict()).isEqualTo(new Told(0, ""));
+        assertThat(predict()).isEqualTo(new Outcome(0, ""));
         assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
         assertThat(TestVolume.readLabels(out.resolve("case_7.nii.gz")).dice(truth(2, 0)))
                 .isGreaterThan(0.9);
@@ -382,10 +382,10 @@ class PredictionTest {
         Files.writeString(weights, "not a network");
         save(square(SIDE, SIDE, false), "one.png");
 
-        Told told = predict();
+        Outcome result = predict();
 
-        assertThat(told.exitCode()).isEqualTo(1);
-        assertThat(told.error())
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.error())
                 .startsWith("The weights " + weights + " cannot be used (")
                 .contains("network.safetensors", "ADG-626")
                 .hasLineCount(1);
@@ -461,8 +461,8 @@ class PredictionTest {
     /** Bright rectangles, whose labels lack the first {@code margin} rows. */
     private static List<TrainingSample> squares(int channels, int margin) {
         SplittableRandom random = new SplittableRandom(2);
-        List<TrainingSample> pairs = new ArrayList<>();
-        for (int pair = 0; pair < (margin == 0 ? 8 : 32); pair++) {
+        List<TrainingSample> samples = new ArrayList<>();
+        for (int sample = 0; sample < (margin == 0 ? 8 : 32); sample++) {
             float[] image = new float[channels * SIDE * SIDE];
             byte[] labels = new byte[SIDE * SIDE];
             // A margin is learnt only from rectangles whose edges are inside the image.
@@ -476,10 +476,10 @@ class PredictionTest {
                 labels[p] = (byte) (inside && p / SIDE >= top + margin ? 1 : 0);
                 image[i] = (inside ? BRIGHT : DARK) / 127.5f - 1;
             }
-            pairs.add(new TrainingSample(
+            samples.add(new TrainingSample(
                     FloatTensor.of(image, channels, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
-        return pairs;
+        return samples;
     }
 
     private static BufferedImage square(int width, int height, boolean isColour) {
@@ -522,15 +522,15 @@ class PredictionTest {
         assertThat((double) right / width / height).as("agreement of %s", name).isGreaterThan(0.95);
     }
 
-    private Told predict(String... more) {
+    private Outcome predict(String... more) {
         StringWriter error = new StringWriter();
         CommandLine command = Asyndgan.commandLine().setErr(new PrintWriter(error, true));
         List<String> arguments =
                 new ArrayList<>(List.of("segment", "--predict=" + images, "--weights=" + weights, "--out=" + out));
         arguments.addAll(List.of(more));
         int code = command.execute(arguments.toArray(String[]::new));
-        return new Told(code, error.toString().strip());
+        return new Outcome(code, error.toString().strip());
     }
 
-    private record Told(int exitCode, String error) {}
+    private record Outcome(int exitCode, String error) {}
 }

@@ -94,11 +94,11 @@ class PrivacyAuditIT {
     }
 
     /** Holds out the last of each site's six cases; an audit needs at least two. */
-    private static void markHeldOut(Path data, int pairs) throws IOException {
+    private static void markHeldOut(Path data, int samples) throws IOException {
         StringBuilder manifest = new StringBuilder("file,site,split\n");
         for (String site : new String[] {"mercy", "north"}) {
-            for (int pair = 0; pair < 6; pair++) {
-                manifest.append(pair).append(".png,").append(site).append(pair < 6 - pairs ? ",train\n" : ",test\n");
+            for (int sample = 0; sample < 6; sample++) {
+                manifest.append(sample).append(".png,").append(site).append(sample < 6 - samples ? ",train\n" : ",test\n");
             }
         }
         Files.writeString(data.resolve("manifest.csv"), manifest);

@@ -22,15 +22,15 @@ class ProvisionCommandTest {
     @TempDir
     Path folder;
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @Test
     void theFirstCallNeedsNoBrokersAndLaterOnesRememberTheAddresses() {
         assertThat(provision(FIRST + "https://127.0.0.1:3")).isZero();
-        assertThat(said.toString()).contains("Next:", "docs/deploy.md");
+        assertThat(output.toString()).contains("Next:", "docs/deploy.md");
 
         assertThat(provision("--add-site charite --offline")).isZero();
-        assertThat(said.toString()).contains("generic charite-kit --from-file=charite", "helm install charite ");
+        assertThat(output.toString()).contains("generic charite-kit --from-file=charite", "helm install charite ");
         assertThat(Kit.read(folder.resolve("kits/charite")).broker().bootstrapServers())
                 .isEqualTo("127.0.0.1:1");
         assertThat(Kit.read(folder.resolve("operator")).broker().bootstrapServers())
@@ -55,7 +55,7 @@ class ProvisionCommandTest {
         assertThat(provision("--revoke mercy")).isNotZero();
         assertThat(provision(FIRST + "http://127.0.0.1:3")).isNotZero();
 
-        assertThat(said.toString()).contains("no federation", "https://HOST:PORT");
+        assertThat(output.toString()).contains("no federation", "https://HOST:PORT");
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -69,12 +69,12 @@ class ProvisionCommandTest {
         assertThat(provision(FIRST + "https://127.0.0.1:3 --revoke mercy --renew"))
                 .isEqualTo(2);
 
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("--renew does not", "--add-site and --revoke", "--revoke needs the brokers");
     }
 
     private int provision(String options) {
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
         return Asyndgan.commandLine()
                 .setOut(out)
                 .setErr(out)

@@ -2,7 +2,7 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.asyndgan.command.VolumesTest.refusal;
-import static org.asyndgan.command.VolumesTest.said;
+import static org.asyndgan.command.VolumesTest.succeed;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -117,7 +117,7 @@ class SiteProfilesTest {
 
         String declaration = advice(refusal(plan("a", "b")), "--label-map");
 
-        said(
+        succeed(
                 "plan",
                 profile("a").toString(),
                 profile("b", declaration).toString(),
@@ -158,7 +158,7 @@ class SiteProfilesTest {
         assertThat(report).contains("[class-names]").doesNotContain("differs", "absent-class");
         String renumber = advice(report, "--label-map");
         String declare = advice(refusal(planOf(profile("a"), profile("b", renumber))), "--label-map");
-        said(planOf(profile("a"), profile("b", renumber, declare)));
+        succeed(planOf(profile("a"), profile("b", renumber, declare)));
 
         assertThat(List.of(renumber, declare)).containsExactly("--label-map=b:1=2", "--label-map=b:1=unlabelled");
     }
@@ -461,7 +461,7 @@ class SiteProfilesTest {
     }
 
     private String inspect(String... flags) {
-        return said(inspecting(data(), flags));
+        return succeed(inspecting(data(), flags));
     }
 
     private String[] inspecting(Path data, String... flags) {
@@ -473,7 +473,7 @@ class SiteProfilesTest {
 
     private Path profile(String site, String... flags) {
         Path file = folder.resolve(site + ".json");
-        said(inspecting(
+        succeed(inspecting(
                 data().resolve(site),
                 Stream.concat(Stream.of("--profile=" + file), Stream.of(flags)).toArray(String[]::new)));
         return file;
@@ -495,7 +495,7 @@ class SiteProfilesTest {
     }
 
     private RunSettings planned(String... sitesAndFlags) throws IOException {
-        said(plan(sitesAndFlags));
+        succeed(plan(sitesAndFlags));
         return RunSettings.fromJson(Files.readString(folder.resolve("run.json")));
     }
 

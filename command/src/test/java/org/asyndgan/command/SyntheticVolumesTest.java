@@ -2,7 +2,7 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.asyndgan.command.VolumesTest.refusal;
-import static org.asyndgan.command.VolumesTest.said;
+import static org.asyndgan.command.VolumesTest.succeed;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -266,7 +266,7 @@ class SyntheticVolumesTest {
 
     private Path generate(String name, String... flags) {
         Path out = folder.resolve(name);
-        said(Stream.concat(Stream.of("generate", "--generator=" + generator, "--out=" + out), Stream.of(flags))
+        succeed(Stream.concat(Stream.of("generate", "--generator=" + generator, "--out=" + out), Stream.of(flags))
                 .toArray(String[]::new));
         return out;
     }

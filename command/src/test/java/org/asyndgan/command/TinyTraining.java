@@ -21,26 +21,26 @@ record TinyTraining(Path folder) {
     static TinyTraining in(Path folder) throws IOException {
         TinyTraining run = new TinyTraining(folder);
         for (String site : new String[] {"mercy", "north"}) {
-            for (int pair = 0; pair < 6; pair++) {
-                run.write(site, pair);
+            for (int index = 0; index < 6; index++) {
+                run.write(site, index);
             }
         }
         return run;
     }
 
-    void write(String site, int pair) throws IOException {
-        write(site, "images", pair, 100 + pair);
-        write(site, "labels", pair, 255);
+    void write(String site, int index) throws IOException {
+        write(site, "images", index, 100 + index);
+        write(site, "labels", index, 255);
     }
 
-    private void write(String site, String kind, int pair, int value) throws IOException {
+    private void write(String site, String kind, int index, int value) throws IOException {
         BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
-        for (int x = 0; x < SIDE / 2 + pair; x++) {
+        for (int x = 0; x < SIDE / 2 + index; x++) {
             for (int y = 0; y < SIDE; y++) {
                 picture.getRaster().setSample(x, y, 0, value);
             }
         }
-        Path file = folder.resolve("data").resolve(site).resolve(kind).resolve(pair + ".png");
+        Path file = folder.resolve("data").resolve(site).resolve(kind).resolve(index + ".png");
         Files.createDirectories(file.getParent());
         assertThat(ImageIO.write(picture, "png", file.toFile())).isTrue();
     }
@@ -71,27 +71,27 @@ record TinyTraining(Path folder) {
 
     /** Runs a command that must succeed; a failure includes its output. */
     static void succeed(String... arguments) {
-        StringWriter said = new StringWriter();
-        assertThat(execute(said, arguments))
-                .as(() -> "exit code of " + List.of(arguments) + ", which said\n" + said)
+        StringWriter output = new StringWriter();
+        assertThat(execute(output, arguments))
+                .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)
                 .isZero();
     }
 
     /** Runs a command that must fail, and returns its output. */
     static String refused(String... arguments) {
-        StringWriter said = new StringWriter();
-        assertThat(execute(said, arguments))
-                .as(() -> "exit code of " + List.of(arguments) + ", which said\n" + said)
+        StringWriter output = new StringWriter();
+        assertThat(execute(output, arguments))
+                .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)
                 .isEqualTo(1);
-        return said.toString();
+        return output.toString();
     }
 
-    private static int execute(StringWriter said, String... arguments) {
+    private static int execute(StringWriter output, String... arguments) {
         int code = Asyndgan.commandLine()
-                .setOut(new PrintWriter(said, true))
-                .setErr(new PrintWriter(said, true))
+                .setOut(new PrintWriter(output, true))
+                .setErr(new PrintWriter(output, true))
                 .execute(arguments);
-        System.out.print(said);
+        System.out.print(output);
         return code;
     }
 }

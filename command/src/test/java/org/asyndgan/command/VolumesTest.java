@@ -76,8 +76,8 @@ class VolumesTest {
     @Test
     void planWritesARunFileThatGivesAGeneratorTheSettingsOfTrain() {
         Path profile = folder.resolve("mercy.json");
-        said("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"), "--profile=" + profile);
-        said("plan", profile.toString(), "--out=" + folder.resolve("run.json"));
+        succeed("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"), "--profile=" + profile);
+        succeed("plan", profile.toString(), "--out=" + folder.resolve("run.json"));
 
         RunSettings run = WorkerFlagsTest.parse("generator", "--run-file=" + folder.resolve("run.json"))
                 .runFlags()
@@ -155,7 +155,7 @@ class VolumesTest {
     }
 
     private String inspect() {
-        return said("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"));
+        return succeed("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"));
     }
 
     @ParameterizedTest
@@ -166,7 +166,7 @@ class VolumesTest {
                 """
 {"image": {"labels": [0, 1], "channels": ["CT"], "plane": "AXIAL", "spacing": 1, "sliceSpacing": 3, "body": true, "size": 32}}
 """);
-        String said = said(
+        String text = succeed(
                 "site",
                 "--run=first",
                 "--name=mercy",
@@ -176,8 +176,8 @@ class VolumesTest {
                 "--withhold-slice-order=" + withholds,
                 "--dry-run=" + folder.resolve("leaves"));
 
-        assertThat(said).contains("site mercy would publish 1 mask", "A FACE", "--withhold-body");
-        assertThat(said.contains("SLICE ORDER")).isEqualTo(!withholds);
+        assertThat(text).contains("site mercy would publish 1 mask", "A FACE", "--withhold-body");
+        assertThat(text.contains("SLICE ORDER")).isEqualTo(!withholds);
         assertThat(Files.readString(folder.resolve("leaves/masks.json")))
                 .contains(withholds ? "\"slice\" : null" : "\"spacing\" : 5.0");
     }
@@ -197,7 +197,7 @@ class VolumesTest {
                 .containsExactly("pTs");
     }
 
-    static String said(String... arguments) {
+    static String succeed(String... arguments) {
         return output(0, arguments);
     }
 
@@ -206,12 +206,12 @@ class VolumesTest {
     }
 
     private static String output(int exitCode, String... arguments) {
-        StringWriter said = new StringWriter();
-        PrintWriter printed = new PrintWriter(said, true);
+        StringWriter text = new StringWriter();
+        PrintWriter printed = new PrintWriter(text, true);
         assertThat(Asyndgan.commandLine().setOut(printed).setErr(printed).execute(arguments))
-                .as(said::toString)
+                .as(text::toString)
                 .isEqualTo(exitCode);
-        return said.toString();
+        return text.toString();
     }
 
     private static TestVolume volume(TestVolume.Values values) {

@@ -28,18 +28,18 @@ class WrongInputTest {
     void writeValidDataSet() throws IOException {
         data = folder.resolve("data");
         for (String site : List.of("mercy", "north")) {
-            for (int pair = 0; pair < 6; pair++) {
-                write(site, "images", pair + ".png", 32, 100 + pair);
-                write(site, "labels", pair + ".png", 32, pair % 2 * 255);
+            for (int index = 0; index < 6; index++) {
+                write(site, "images", index + ".png", 32, 100 + index);
+                write(site, "labels", index + ".png", 32, index % 2 * 255);
             }
         }
     }
 
     @Test
     void aFolderThatIsMissing() {
-        Told told = train(folder.resolve("nowhere"));
+        Outcome result = train(folder.resolve("nowhere"));
 
-        assertThat(told)
+        assertThat(result)
                 .isEqualTo(failure("There is no folder " + folder.resolve("nowhere")
                         + ". Specify a folder with the subfolders images and labels, or a parent folder with one such folder per site."
                         + " (ADG-201)"));
@@ -69,8 +69,8 @@ class WrongInputTest {
 
     @Test
     void aSiteWithoutImages() throws IOException {
-        for (int pair = 0; pair < 6; pair++) {
-            Files.delete(data.resolve("north/images/" + pair + ".png"));
+        for (int index = 0; index < 6; index++) {
+            Files.delete(data.resolve("north/images/" + index + ".png"));
         }
 
         assertReported(train(data), 1, data.resolve("north/images").toString(), "PNG", "NIfTI", "ADG-203");
@@ -80,10 +80,10 @@ class WrongInputTest {
     void aFileThatIsNotAnImage() throws IOException {
         Files.writeString(data.resolve("mercy/images/1.png"), "not a picture");
 
-        Told told = train(data);
+        Outcome result = train(data);
 
-        assertThat(told.exitCode()).isEqualTo(1);
-        assertThat(told.error())
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.error())
                 .startsWith("File " + data.resolve("mercy/images/1.png") + " cannot be read: ")
                 .endsWith("Save it again as PNG, TIFF or JPEG with 8 or 16 bits per sample. (ADG-206)");
     }
@@ -92,9 +92,9 @@ class WrongInputTest {
     void aLabelValueThatOtherPartiesDoNotKnow() throws IOException {
         write("mercy", "labels", "1.png", 32, 7);
 
-        Told told = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--accept=all");
+        Outcome result = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--accept=all");
 
-        assertThat(told)
+        assertThat(result)
                 .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")
                         + " contains the value 7, which is not among the run's label values 0, 255. Every value is a class: use the"
                         + " same values at every site, or list them all in --image-labels. (ADG-207)"));
@@ -104,29 +104,29 @@ class WrongInputTest {
     void initialWeightsThatAreMissing() {
         Path file = folder.resolve("generator.safetensors");
 
-        Told told = run(
+        Outcome result = run(
                 "train",
                 "--data=" + data,
                 "--run=first",
                 "--runs=" + folder.resolve("runs"),
                 "--initial-weights=" + file);
 
-        assertReported(told, 1, "--initial-weights", file.toString(), "ADG-616");
+        assertReported(result, 1, "--initial-weights", file.toString(), "ADG-616");
     }
 
     @Test
     void aRunNameThatCannotNameTopics() {
         assertThat(run("train", "--data=" + data, "--run=My Run", "--runs=" + folder.resolve("runs")))
-                .extracting(Told::exitCode)
+                .extracting(Outcome::exitCode)
                 .isEqualTo(1);
     }
 
     @Test
     void anUnknownFlag() {
-        Told told = run("train", "--date=" + data, "--run=first");
+        Outcome result = run("train", "--date=" + data, "--run=first");
 
-        assertThat(told.exitCode()).isEqualTo(2);
-        assertThat(told.error())
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.error())
                 .contains("--data")
                 .endsWith("See ./asyndgan train --help for the options and an example.");
     }
@@ -172,34 +172,34 @@ class WrongInputTest {
         assertReported(train(data), 1, "Site all", "--no-baselines", "ADG-218");
     }
 
-    private Told train(Path from, String... more) {
+    private Outcome train(Path from, String... more) {
         List<String> all =
                 new ArrayList<>(List.of("train", "--data=" + from, "--run=first", "--runs=" + folder.resolve("runs")));
         all.addAll(List.of(more));
         return run(all.toArray(String[]::new));
     }
 
-    private static Told misuse(String sentence, String command) {
-        return new Told(2, sentence + "\nSee ./asyndgan " + command + " --help for the options and an example.");
+    private static Outcome misuse(String sentence, String command) {
+        return new Outcome(2, sentence + "\nSee ./asyndgan " + command + " --help for the options and an example.");
     }
 
-    private Told run(String... arguments) {
+    private Outcome run(String... arguments) {
         StringWriter error = new StringWriter();
         CommandLine command = Asyndgan.commandLine().setErr(new PrintWriter(error, true));
         int code = command.execute(arguments);
         assertThat(folder.resolve("runs/first"))
                 .as("a refused run leaves nothing behind")
                 .doesNotExist();
-        return new Told(code, error.toString().strip().replace("\r\n", "\n"));
+        return new Outcome(code, error.toString().strip().replace("\r\n", "\n"));
     }
 
-    private static void assertReported(Told told, int exitCode, String... facts) {
-        assertThat(told).isEqualTo(new Told(exitCode, told.error()));
-        assertThat(told.error()).contains(facts);
+    private static void assertReported(Outcome result, int exitCode, String... facts) {
+        assertThat(result).isEqualTo(new Outcome(exitCode, result.error()));
+        assertThat(result.error()).contains(facts);
     }
 
-    private static Told failure(String sentence) {
-        return new Told(1, sentence);
+    private static Outcome failure(String sentence) {
+        return new Outcome(1, sentence);
     }
 
     private void write(String site, String kind, String name, int side, int value) throws IOException {
@@ -214,5 +214,5 @@ class WrongInputTest {
         assertThat(ImageIO.write(picture, "png", file.toFile())).isTrue();
     }
 
-    private record Told(int exitCode, String error) {}
+    private record Outcome(int exitCode, String error) {}
 }

@@ -14,8 +14,8 @@ public final class TestSites {
 
     private TestSites() {}
 
-    public static void write(Path root, String site, int pairs) {
-        for (int i = 0; i < pairs; i++) {
+    public static void write(Path root, String site, int cases) {
+        for (int i = 0; i < cases; i++) {
             BufferedImage image = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             BufferedImage label = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             for (int y = 3; y < 9; y++) {

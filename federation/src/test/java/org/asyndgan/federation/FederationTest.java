@@ -42,7 +42,7 @@ class FederationTest {
     @Test
     void aKitThatSetsAnythingElseIsRefused() throws IOException {
         Path kit = make(MERCY).kit("mercy");
-        String sound = Files.readString(kit.resolve(Kit.SETTINGS));
+        String valid = Files.readString(kit.resolve(Kit.SETTINGS));
 
         for (String line : List.of(
                 "asyndgan.site.send-real-scores=true",
@@ -55,7 +55,7 @@ class FederationTest {
                 "link.brokers=${SECRET}.example.org:9093",
                 "link.registry=http://kafka.example.org",
                 "name=../other")) {
-            Files.writeString(kit.resolve(Kit.SETTINGS), sound + line);
+            Files.writeString(kit.resolve(Kit.SETTINGS), valid + line);
 
             assertThatThrownBy(() -> Kit.settings(kit))
                     .hasMessageContainingAll(" " + line.substring(0, line.indexOf('=')), "(ADG-665)");
@@ -90,11 +90,11 @@ class FederationTest {
 
     @Test
     void noSiteHasTheNameOfAnotherParty() {
-        Federation made = make(MERCY);
+        Federation created = make(MERCY);
 
         for (String name : List.of("generator", "operator", "broker")) {
             assertThatThrownBy(() -> make(new SiteId(name))).hasMessageContainingAll(name, "ADG-664");
-            assertThatThrownBy(() -> made.add(new SiteId(name))).hasMessageEndingWith("(ADG-664)");
+            assertThatThrownBy(() -> created.add(new SiteId(name))).hasMessageEndingWith("(ADG-664)");
         }
         assertThat(make().sites()).containsExactly("mercy");
     }
@@ -147,10 +147,10 @@ class FederationTest {
 
     @Test
     void theRightsForManagedKafkaAreThoseThatProvisionGives() throws IOException {
-        Federation made = make(MERCY);
+        Federation created = make(MERCY);
         List<String> rows = new ArrayList<>(List.of("party,resource,pattern,name,operation"));
         for (String party : List.of("generator", "segmenter", "live", "mercy")) {
-            for (var right : AccessRules.of(Kit.read(made.kit(party)))) {
+            for (var right : AccessRules.of(Kit.read(created.kit(party)))) {
                 var on = right.pattern();
                 String name = on.name().replaceFirst("^f", "asyndgan");
                 rows.add("%s,%s,%s,%s,%s"

@@ -187,10 +187,10 @@ class LeastPrivilegeIT {
                 assertThat(gathered(run, SITES)).contains(new Arrival.Presented(MERCY, manifest(MERCY), 0));
             }
         }
-        tell("mercy", TOPICS.events(MERCY));
-        tell("mercy", TOPICS.dead(MERCY));
-        tell("generator", TOPICS.events());
-        tell("segmenter", TOPICS.events());
+        publish("mercy", TOPICS.events(MERCY));
+        publish("mercy", TOPICS.dead(MERCY));
+        publish("generator", TOPICS.events());
+        publish("segmenter", TOPICS.events());
     }
 
     @Test
@@ -216,7 +216,7 @@ class LeastPrivilegeIT {
         assertRefusedToRead("live", TOPICS.dead());
     }
 
-    private static void tell(String party, Topic<?> topic) {
+    private static void publish(String party, Topic<?> topic) {
         try (var producer = producer(party, Map.of())) {
             assertThatCode(() -> producer.send(new ProducerRecord<>(topic.name(), 0, null, new byte[] {1}))
                             .get())
@@ -506,7 +506,7 @@ class LeastPrivilegeIT {
             federation.add(CHARITE);
             federation.provision(operator);
 
-            tell("charite", TOPICS.events(CHARITE));
+            publish("charite", TOPICS.events(CHARITE));
             assertThatThrownBy(() -> thief.send(event).get()).hasRootCauseInstanceOf(AuthorizationException.class);
         }
     }
@@ -525,7 +525,7 @@ class LeastPrivilegeIT {
             federation.renew();
         }
 
-        tell("segmenter", TOPICS.events());
+        publish("segmenter", TOPICS.events());
     }
 
     /** What a generator that starts now reads last about charite. */

@@ -95,7 +95,7 @@ final class Browser {
         private final Process process;
         private final BufferedReader output;
         private final BufferedWriter input;
-        private final StringBuilder said = new StringBuilder();
+        private final StringBuilder printed = new StringBuilder();
 
         private Script(String... arguments) throws IOException {
             List<String> command = new ArrayList<>(List.of("node"));
@@ -119,12 +119,12 @@ final class Browser {
 
         void await(String line) throws IOException {
             for (String next = output.readLine(); next != null; next = output.readLine()) {
-                said.append(next).append('\n');
+                printed.append(next).append('\n');
                 if (next.equals(line)) {
                     return;
                 }
             }
-            throw new AssertionError("The script ended before it said \"" + line + "\":\n" + said);
+            throw new AssertionError("The script ended before it said \"" + line + "\":\n" + printed);
         }
 
         void say(String line) throws IOException {
@@ -135,11 +135,11 @@ final class Browser {
         /** Returns the script's complete output. */
         String finish() throws Exception {
             for (String next = output.readLine(); next != null; next = output.readLine()) {
-                said.append(next).append('\n');
+                printed.append(next).append('\n');
             }
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).as(said.toString()).isZero();
-            return said.toString();
+            assertThat(process.exitValue()).as(printed.toString()).isZero();
+            return printed.toString();
         }
     }
 }

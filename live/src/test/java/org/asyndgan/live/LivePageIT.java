@@ -113,9 +113,9 @@ class LivePageIT {
         Process tests = Browser.node(
                 List.of("node", "--test", "parts.test.mjs"),
                 Map.of("PAGE", page.toString(), "SHARED", shared.toString()));
-        String said = new String(tests.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(tests.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(tests.waitFor()).as(said).isZero();
+        assertThat(tests.waitFor()).as(output).isZero();
     }
 
     private EmbeddedServer serve(int port) {

@@ -56,7 +56,7 @@ class LiveWorkerIT {
             LinkSettings link = LinkSettings.plain(
                     stack.broker().bootstrapServers(), stack.registry().url());
             RunAdmin.open(link, RUN, List.of(MERCY));
-            tell(link);
+            publish(link);
             int port = freePort();
             Process live = start(link, port);
             try {
@@ -95,7 +95,7 @@ class LiveWorkerIT {
     }
 
     /** Publishes the workers' records for one step. */
-    private static void tell(LinkSettings link) {
+    private static void publish(LinkSettings link) {
         Instant now = Instant.now();
         try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY));
                 var events = LossyOutbox.events(link, RUN);
@@ -119,8 +119,8 @@ class LiveWorkerIT {
     }
 
     private static FoldRecord record(
-            GeneratorVersion made, List<FoldRecord.Fold> folds, List<FoldRecord.MemberChange> members) {
-        return new FoldRecord(made, folds, List.of(), members, List.of(), Map.of(MERCY, 0L), 0);
+            GeneratorVersion created, List<FoldRecord.Fold> folds, List<FoldRecord.MemberChange> members) {
+        return new FoldRecord(created, folds, List.of(), members, List.of(), Map.of(MERCY, 0L), 0);
     }
 
     private Process start(LinkSettings link, int port) throws IOException {

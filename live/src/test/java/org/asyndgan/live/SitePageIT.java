@@ -82,7 +82,7 @@ class SitePageIT {
             int port = Browser.lastingPort();
             site = start(link, port);
             try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY))) {
-                generator.gather(this::see);
+                generator.gather(this::receive);
                 generator.startAt(Map.of());
                 until(generator, () -> !presented.isEmpty());
                 assertThat(latest()).isEqualTo(ParticipationState.AWAITING_APPROVAL);
@@ -90,19 +90,19 @@ class SitePageIT {
                 var script = Browser.script("site.mjs", "http://127.0.0.1:" + port);
                 script.await("ready for batches");
                 until(generator, () -> masks.size() >= 10);
-                draw(generator, 0);
-                draw(generator, 1);
-                draw(generator, 2);
+                sendBatch(generator, 0);
+                sendBatch(generator, 1);
+                sendBatch(generator, 2);
                 until(generator, () -> answers == 3);
                 script.say("done");
                 script.await("ready for one more batch");
-                draw(generator, 3);
+                sendBatch(generator, 3);
                 until(generator, () -> answers == 4);
                 script.say("done");
 
                 script.await("paused");
                 until(generator, () -> latest() == ParticipationState.PAUSED);
-                draw(generator, 4);
+                sendBatch(generator, 4);
                 idle(generator);
                 assertThat(answers).as("answers during the pause").isEqualTo(4);
                 script.say("done");
@@ -137,7 +137,7 @@ class SitePageIT {
         return presented.isEmpty() ? null : presented.lastEntry().getValue();
     }
 
-    private void see(Arrival arrival) {
+    private void receive(Arrival arrival) {
         if (arrival instanceof Arrival.Presented one) {
             presented.put(one.offset(), one.manifest().participation().state());
         } else if (arrival instanceof Arrival.Shared one) {
@@ -153,7 +153,7 @@ class SitePageIT {
                 throw new AssertionError("The site ended with " + site.exitValue() + ": "
                         + Files.readString(folder.resolve("site.log")));
             }
-            generator.poll(this::see);
+            generator.poll(this::receive);
             return isSo.call();
         });
     }
@@ -161,11 +161,11 @@ class SitePageIT {
     /** Enough polls for several answers. */
     private void idle(GeneratorLink generator) {
         for (int i = 0; i < 100; i++) {
-            generator.poll(this::see);
+            generator.poll(this::receive);
         }
     }
 
-    private void draw(GeneratorLink generator, long sequence) {
+    private void sendBatch(GeneratorLink generator, long sequence) {
         BatchId id = new BatchId(MERCY, sequence);
         GeneratorVersion version = new GeneratorVersion(1, sequence);
         SplittableRandom random = new SplittableRandom(sequence);

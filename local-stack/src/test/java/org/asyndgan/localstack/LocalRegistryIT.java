@@ -75,9 +75,9 @@ class LocalRegistryIT {
                         folder.toString())
                 .redirectError(folder.resolve("parent.log").toFile())
                 .start();
-        var said = child.inputReader().readLine();
-        assumeTrue(said != null, () -> "the parent did not start, see " + folder.resolve("parent.log"));
-        var registry = ProcessHandle.of(Long.parseLong(said)).orElseThrow();
+        var output = child.inputReader().readLine();
+        assumeTrue(output != null, () -> "the parent did not start, see " + folder.resolve("parent.log"));
+        var registry = ProcessHandle.of(Long.parseLong(output)).orElseThrow();
 
         child.destroyForcibly().waitFor();
 

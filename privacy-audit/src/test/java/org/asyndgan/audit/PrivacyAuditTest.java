@@ -42,9 +42,9 @@ class PrivacyAuditTest {
             Map.of("batchSize", 2, "image.size", SIDE, "discriminator.kind", "PATCH", "generator.width", 4));
 
     /** Members and non-members share one distribution, so only training distinguishes them. */
-    private static final List<TrainingSample> MEMBER_PAIRS = pairs(1, MEMBERS);
+    private static final List<TrainingSample> MEMBER_SAMPLES = samples(1, MEMBERS);
 
-    private static final List<TrainingSample> OTHER_PAIRS = pairs(2, MEMBERS);
+    private static final List<TrainingSample> NON_MEMBER_SAMPLES = samples(2, MEMBERS);
 
     /** Weights of a discriminator that has memorised the members. */
     private static float[] byHeart;
@@ -126,7 +126,7 @@ class PrivacyAuditTest {
     /** The sign of an L1 loss's gradient is that of synthetic minus real: what the reference code sends. */
     @Test
     void thePairedLossWouldGiveEveryPixelAway() {
-        float[] real = MEMBER_PAIRS.get(0).image().toArray();
+        float[] real = MEMBER_SAMPLES.get(0).image().toArray();
         byte[] truth = new byte[real.length];
         for (int i = 0; i < truth.length; i++) {
             truth[i] = (byte) Math.round((real[i] + 1) * 127.5f);
@@ -170,9 +170,9 @@ class PrivacyAuditTest {
     /** Trains with the members as real images, and fresh ones from the same distribution as synthetic images. */
     private static void train(Network network) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor real = inputs(MEMBER_PAIRS);
+        FloatTensor real = inputs(MEMBER_SAMPLES);
         for (int step = 0; step < 200; step++) {
-            FloatTensor fake = inputs(pairs(100 + step, MEMBERS));
+            FloatTensor fake = inputs(samples(100 + step, MEMBERS));
             network.parameters().zeroGradients();
             FloatTensor logits = network.forward(FloatTensor.concatRows(List.of(real, fake)));
             network.accumulateGradients(FloatTensor.concatRows(List.of(
@@ -182,10 +182,10 @@ class PrivacyAuditTest {
         }
     }
 
-    private static FloatTensor inputs(List<TrainingSample> pairs) {
+    private static FloatTensor inputs(List<TrainingSample> samples) {
         List<FloatTensor> rows = new ArrayList<>();
-        for (TrainingSample pair : pairs) {
-            FloatTensor both = FloatTensor.concatChannels(row(pair.labels().oneHot()), row(pair.image()));
+        for (TrainingSample sample : samples) {
+            FloatTensor both = FloatTensor.concatChannels(row(sample.labels().oneHot()), row(sample.image()));
             rows.add(both);
         }
         return FloatTensor.concatRows(rows);
@@ -202,26 +202,26 @@ class PrivacyAuditTest {
     private AuditedSite site() {
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
         SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
-        return new AuditedSite(RUN, References.NONE, dataset(), OTHER_PAIRS, false, masks, network);
+        return new AuditedSite(RUN, References.NONE, dataset(), NON_MEMBER_SAMPLES, false, masks, network);
     }
 
     private SiteDataset dataset() {
-        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_PAIRS);
+        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_SAMPLES);
     }
 
     /** Noise under one mask. */
-    private static List<TrainingSample> pairs(long seed, int count) {
+    private static List<TrainingSample> samples(long seed, int count) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] labels = new byte[SIDE * SIDE];
         Arrays.fill(labels, 0, labels.length / 2, (byte) 1);
-        List<TrainingSample> pairs = new ArrayList<>();
-        for (int pair = 0; pair < count; pair++) {
+        List<TrainingSample> samples = new ArrayList<>();
+        for (int sample = 0; sample < count; sample++) {
             float[] image = new float[SIDE * SIDE];
             for (int i = 0; i < image.length; i++) {
                 image[i] = random.nextInt(256) / 127.5f - 1;
             }
-            pairs.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
+            samples.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
-        return pairs;
+        return samples;
     }
 }

@@ -58,9 +58,9 @@ class ReconstructionTest {
     }
 
     private static AuditedSite site(int images, Network trained) {
-        List<TrainingSample> pairs =
+        List<TrainingSample> samples =
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
-        SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), pairs);
+        SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), samples);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
         return new AuditedSite(RUN, References.NONE, dataset, List.of(phantom(-1)), false, masks, trained);
     }

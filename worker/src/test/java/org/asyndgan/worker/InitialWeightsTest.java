@@ -46,34 +46,34 @@ class InitialWeightsTest {
     }
 
     @Nested
-    class ComeBackBitByBit {
+    class RoundTripExactly {
 
         @Test
         void ofAGenerator() throws IOException {
             var settings = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5);
-            comesBack(seed -> settings.open(seed));
+            assertRoundTrips(seed -> settings.open(seed));
         }
 
         @Test
         void ofADiscriminator() throws IOException {
-            comesBack(seed -> SMALL.open(seed));
+            assertRoundTrips(seed -> SMALL.open(seed));
         }
 
         @Test
         void ofAUNet() throws IOException {
-            comesBack(seed -> new UNet(1, 2, 4, 1).open(seed));
+            assertRoundTrips(seed -> new UNet(1, 2, 4, 1).open(seed));
         }
 
-        private void comesBack(LongFunction<Network> made) throws IOException {
-            try (Network trained = made.apply(1);
-                    Network begun = made.apply(2)) {
+        private void assertRoundTrips(LongFunction<Network> created) throws IOException {
+            try (Network trained = created.apply(1);
+                    Network startingWeights = created.apply(2)) {
                 SafeTensors.write(file, StateDictionary.of(trained.parameters()), Map.of());
 
-                var told = given().assignTo(begun.parameters(), SHAPING);
+                var messages = given().assignTo(startingWeights.parameters(), SHAPING);
 
-                assertThat(begun.parameters().values())
+                assertThat(startingWeights.parameters().values())
                         .isEqualTo(trained.parameters().values());
-                assertThat(told).contains(Long.toHexString(trained.parameters().checksum()));
+                assertThat(messages).contains(Long.toHexString(trained.parameters().checksum()));
             }
         }
     }
@@ -81,14 +81,14 @@ class InitialWeightsTest {
     @Test
     void stayRandomWithoutAFile() {
         try (Network network = SMALL.open(1);
-                Network drawn = SMALL.open(1)) {
+                Network seeded = SMALL.open(1)) {
             assertThat(InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING))
                     .isEmpty();
             assertThat(InitialWeights.keptIn(state, SETTING, " ").assignTo(network.parameters(), SHAPING))
                     .isEmpty();
 
             assertThat(network.parameters().values())
-                    .isEqualTo(drawn.parameters().values());
+                    .isEqualTo(seeded.parameters().values());
             assertThat(state).isEmptyDirectory();
         }
     }
@@ -96,12 +96,12 @@ class InitialWeightsTest {
     @Test
     void comeFromTheCopyEvenIfTheFileOrSettingChanges() throws IOException {
         float[] trained = write(SMALL, 1);
-        assertThat(begun()).isEqualTo(trained);
+        assertThat(startingWeights()).isEqualTo(trained);
 
         write(SMALL, 9);
-        assertThat(begun()).isEqualTo(trained);
+        assertThat(startingWeights()).isEqualTo(trained);
         Files.delete(file);
-        assertThat(begun()).isEqualTo(trained);
+        assertThat(startingWeights()).isEqualTo(trained);
 
         try (Network network = SMALL.open(2)) {
             InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING);
@@ -136,7 +136,7 @@ class InitialWeightsTest {
         void ifTheFileIsAFolder() throws IOException {
             Files.createDirectory(file);
 
-            assertThatThrownBy(InitialWeightsTest.this::begun)
+            assertThatThrownBy(InitialWeightsTest.this::startingWeights)
                     .isInstanceOf(CodedException.class)
                     .hasMessageStartingWith(SETTING + " names " + file + ", which cannot be used: ")
                     .hasMessageEndingWith(" (ADG-616)");
@@ -207,14 +207,14 @@ class InitialWeightsTest {
         @Test
         void ifTheCopyIsDamaged() throws IOException {
             write(SMALL, 1);
-            begun();
+            startingWeights();
             Path copy = Files.write(state.resolve("initial.safetensors"), new byte[4]);
 
             refused(copy, "ADG-616");
         }
 
         private void refused(Path named, String... facts) {
-            assertThatThrownBy(InitialWeightsTest.this::begun)
+            assertThatThrownBy(InitialWeightsTest.this::startingWeights)
                     .isInstanceOf(CodedException.class)
                     .hasMessageContaining(named.toString())
                     .hasMessageContainingAll(facts);
@@ -222,7 +222,7 @@ class InitialWeightsTest {
     }
 
     /** Weights of a network that a worker begins with in this state folder. */
-    private float[] begun() {
+    private float[] startingWeights() {
         try (Network network = SMALL.open(2)) {
             given().assignTo(network.parameters(), SHAPING);
             return network.parameters().values();

@@ -21,10 +21,10 @@ class StateFolderTest {
 
     @Test
     void isCreatedOwnerOnlyWithTheRunFile() throws IOException {
-        Path made = StateFolder.open(folder.resolve("a/b"), RUN);
+        Path created = StateFolder.open(folder.resolve("a/b"), RUN);
 
-        assertThat(made.resolve("run.json")).hasContent(RUN.toJson());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made)))
+        assertThat(created.resolve("run.json")).hasContent(RUN.toJson());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(created)))
                 .isEqualTo("rwx------");
     }
 

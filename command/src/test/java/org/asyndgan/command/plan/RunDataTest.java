@@ -39,8 +39,8 @@ class RunDataTest {
 
     @BeforeEach
     void writesASiteOfTenCases() {
-        for (int pair = 1; pair <= 10; pair++) {
-            write(pair < 10 ? "0" + pair : "10");
+        for (int index = 1; index <= 10; index++) {
+            write(index < 10 ? "0" + index : "10");
         }
         settings = new LocalSettings(folder.resolve("data").toString(), List.of(), true, Map.of());
         run = RunFolder.create(folder.resolve("runs"), "first");
@@ -81,7 +81,7 @@ class RunDataTest {
                 .extracting(CaseFiles::split)
                 .containsExactly(Split.TRAIN, Split.VALIDATION, Split.TEST);
         assertThat(mercy.cases())
-                .extracting(pair -> pair.patient().orElseThrow())
+                .extracting(index -> index.patient().orElseThrow())
                 .containsExactly("Roe, \"Jo\" J.", "Doe", "Poe");
         assertThat(data.load(mercy, RunSettings.DEFAULT.with("image.labels", List.of(0, 1)))
                         .trainSize())

@@ -13,7 +13,7 @@ class RunMemoryTest {
 
     @Test
     void countsTheDiscriminatorOfEverySite() {
-        RunMemory memory = new RunMemory(need(4), need(1), need(2), 3);
+        RunMemory memory = new RunMemory(estimate(4), estimate(1), estimate(2), 3);
 
         assertThat(memory.describe())
                 .isEqualTo("Estimated network memory: generator 4.0 GiB, discriminators 1.0 GiB each, U-Net 2.0 GiB;"
@@ -22,8 +22,8 @@ class RunMemoryTest {
 
     @Test
     void isRefusedIfTheNetworksDoNotFitTogether() {
-        long most = Runtime.getRuntime().maxMemory();
-        RunMemory memory = new RunMemory(need(0), new MemoryEstimate(most / 2, 0), need(0), 3);
+        long max = Runtime.getRuntime().maxMemory();
+        RunMemory memory = new RunMemory(estimate(0), new MemoryEstimate(max / 2, 0), estimate(0), 3);
 
         assertThatThrownBy(memory::require)
                 .isInstanceOf(CodedException.class)
@@ -31,7 +31,7 @@ class RunMemoryTest {
                 .hasMessageContaining("JDK_JAVA_OPTIONS=-Xmx");
     }
 
-    private static MemoryEstimate need(int gibibytes) {
+    private static MemoryEstimate estimate(int gibibytes) {
         return new MemoryEstimate(gibibytes * GIBIBYTE / 2, gibibytes * GIBIBYTE / 2);
     }
 }

@@ -204,7 +204,7 @@ class SyntheticFolderTest {
         "2, 1, ALARM (ADG-450) at 1 of 3 sites, no alarm",
         "0, 0, No site compared, no alarm"
     })
-    void reportsTheCopyCheckAndThatItDidNotSeeTheDataSet(int clear, int alarmed, String told, String notTold)
+    void reportsTheCopyCheckAndThatItDidNotSeeTheDataSet(int clear, int alarmed, String reported, String notTold)
             throws IOException {
         var origin = new SampleOrigin(
                 7,
@@ -218,7 +218,7 @@ class SyntheticFolderTest {
                 MaskComparison.NONE);
 
         assertThat(card(origin))
-                .contains(told, "No site has checked the images")
+                .contains(reported, "No site has checked the images")
                 .doesNotContain(notTold);
     }
 

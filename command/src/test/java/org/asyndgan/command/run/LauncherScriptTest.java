@@ -89,11 +89,11 @@ class LauncherScriptTest {
         builder.environment().put("TMPDIR", clone.toString());
         builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx8g -agentlib:jdwp '-Dtwo=a b'");
 
-        String said = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         Path home = clone.resolve("asyndgan-" + Files.getAttribute(clone, "unix:uid"));
         assertThat(Files.getPosixFilePermissions(home)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
-        assertThat(Launcher.inherited(said.lines().toList()))
+        assertThat(Launcher.inherited(output.lines().toList()))
                 .contains("-Duser.home=" + home)
                 .endsWith("-Xmx8g", "-Dtwo=a b");
     }
@@ -140,9 +140,9 @@ class LauncherScriptTest {
         builder.environment().put("PATH", tools + ":" + System.getenv("PATH"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isEqualTo(1);
-        return said.lines().findFirst().orElse("");
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(1);
+        return output.lines().findFirst().orElse("");
     }
 
     private static void program(Path file, String script) throws IOException {

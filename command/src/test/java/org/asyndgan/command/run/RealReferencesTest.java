@@ -43,8 +43,8 @@ class RealReferencesTest {
     @ParameterizedTest
     @EnumSource(Fit.class)
     void findsEachImageOfASiteAfterItWasMirroredAndDimmed(Fit fit) throws IOException {
-        writePairs("mercy", 3);
-        writePairs("north", 3);
+        writeCases("mercy", 3);
+        writeCases("north", 3);
         LocalData data = data();
         RunSettings run = RUN.with("image.fit", fit).with("image.views", 2);
         RealReferences partners = load(data, run);
@@ -63,18 +63,18 @@ class RealReferencesTest {
 
     @Test
     void includesASiteOfOneImageBesideALargeOne() throws IOException {
-        writePairs("mercy", 1);
-        writePairs("north", 20);
+        writeCases("mercy", 1);
+        writeCases("north", 20);
         RealReferences partners = load(data(), RUN);
 
         assertThat(partners.examplesOf(partners.samples()))
-                .extracting(pair -> partners.nearest(pair.image()).site())
+                .extracting(index -> partners.nearest(index.image()).site())
                 .containsExactly("mercy", "north", "north", "north", "north");
     }
 
     @Test
     void prefersExamplesWhoseMasksAreNotEmpty() throws IOException {
-        writePairs("mercy", 32);
+        writeCases("mercy", 32);
         RealReferences partners = load(data(), RUN);
         List<TrainingSample> synthetic = new ArrayList<>(partners.samples());
         var empty = new TrainingSample(synthetic.get(0).image(), LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]));
@@ -92,9 +92,9 @@ class RealReferencesTest {
     }
 
     /** Noise, whose windows are all different. */
-    private void writePairs(String site, int pairs) throws IOException {
+    private void writeCases(String site, int cases) throws IOException {
         SplittableRandom random = new SplittableRandom(site.hashCode());
-        for (int pair = 0; pair < pairs; pair++) {
+        for (int index = 0; index < cases; index++) {
             BufferedImage image = new BufferedImage(2 * SIDE, 3 * SIDE, BufferedImage.TYPE_BYTE_GRAY);
             BufferedImage labels = new BufferedImage(2 * SIDE, 3 * SIDE, BufferedImage.TYPE_BYTE_GRAY);
             for (int y = 0; y < 3 * SIDE; y++) {
@@ -104,7 +104,7 @@ class RealReferencesTest {
                 }
             }
             for (var one : Map.of("images", image, "labels", labels).entrySet()) {
-                Path file = folder.resolve(site).resolve(one.getKey()).resolve(pair + ".png");
+                Path file = folder.resolve(site).resolve(one.getKey()).resolve(index + ".png");
                 Files.createDirectories(file.getParent());
                 assertThat(ImageIO.write(one.getValue(), "png", file.toFile())).isTrue();
             }

@@ -12,7 +12,7 @@ class SnapshotScheduleTest implements SnapshotSchedule.Observer {
     private static final long MINUTE = 60_000_000_000L;
 
     private final MemorySnapshots disk = new MemorySnapshots();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     /** A monotonic clock may begin anywhere, and overflow. */
     private long now = Long.MAX_VALUE - 5;
 
@@ -56,16 +56,16 @@ class SnapshotScheduleTest implements SnapshotSchedule.Observer {
         disk.fill(false);
         cadence.save(1, Snapshot.of(10));
 
-        assertThat(told).containsExactly("1: No space left on device (ADG-301)", "1: saved");
+        assertThat(reported).containsExactly("1: No space left on device (ADG-301)", "1: saved");
     }
 
     @Override
     public void snapshotted(long step) {
-        told.add(step + ": saved");
+        reported.add(step + ": saved");
     }
 
     @Override
     public void snapshotFailed(long step, String why) {
-        told.add(step + ": " + why);
+        reported.add(step + ": " + why);
     }
 }

@@ -46,10 +46,10 @@ class CentralGeneratorTest {
 
     @Test
     void generatesWithTheWeightsOfTheRecord() {
-        SyntheticBatch drawn = generator.generate(List.of(FIRST)).get(0);
+        SyntheticBatch generated = generator.generate(List.of(FIRST)).get(0);
 
-        assertThat(drawn.images().at(0)).isIn(4f, 8f);
-        assertThat(drawn.generatedBy()).isEqualTo(GeneratorVersion.INITIAL);
+        assertThat(generated.images().at(0)).isIn(4f, 8f);
+        assertThat(generated.generatedBy()).isEqualTo(GeneratorVersion.INITIAL);
     }
 
     @Test
@@ -67,14 +67,14 @@ class CentralGeneratorTest {
 
     @Test
     void repeatsThePassOfALateAnswerWithTheSameNoise() {
-        List<SyntheticBatch> drawn = generator.generate(List.of(FIRST, SECOND));
+        List<SyntheticBatch> generated = generator.generate(List.of(FIRST, SECOND));
 
         generator.apply(fold(FIRST, 1, 1, 1));
         generator.apply(fold(SECOND, 0.5, 2, 1));
 
         // m1 = noise, m2 = m1 / 2 + lateNoise / 2; w1 = 4 - 0.1 (m1 + m2).
-        float m1 = drawn.get(0).images().at(0) / 4;
-        float m2 = m1 / 2 + drawn.get(1).images().at(0) / 4 / 2;
+        float m1 = generated.get(0).images().at(0) / 4;
+        float m2 = m1 / 2 + generated.get(1).images().at(0) / 4 / 2;
         assertThat(network.parameters().values()[1]).isCloseTo(4 - 0.1f * (m1 + m2), within(1e-6f));
     }
 

@@ -338,7 +338,7 @@ class FoldPlannerTest {
     }
 
     @Nested
-    class BarsASite {
+    class SuspendsASite {
 
         @Test
         void afterFiveFaultsInARow() {

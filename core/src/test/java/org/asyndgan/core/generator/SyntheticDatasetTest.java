@@ -42,7 +42,7 @@ class SyntheticDatasetTest {
 
     private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0, 0.5));
 
-    private final List<String> drawn = new ArrayList<>();
+    private final List<String> generated = new ArrayList<>();
     private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
     private Optional<WeightsOrigin> initial = Optional.empty();
     private RunSettings base = LinearNetwork.RUN;
@@ -51,18 +51,18 @@ class SyntheticDatasetTest {
     void usesEveryMaskOnceInTheStyleOfItsSite() {
         assertThat(publishSamples(0)).extracting(List::size).containsExactly(4);
 
-        assertThat(drawn).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+        assertThat(generated).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
     }
 
     @Test
     void repeatsMasksInTheStylesOfOtherSitesUntilThoseHaveTheirShare() {
         assertThat(publishSamples(12).stream().flatMap(List::stream).map(SyntheticSample::index))
                 .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
-        assertThat(drawn.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(generated.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
         // North's share is 3 of 12, of which its own mask takes one.
-        assertThat(drawn.subList(3, 6)).map(text -> text.substring(5)).containsExactly("north", "north", "mercy");
-        assertThat(drawn.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
-        assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
+        assertThat(generated.subList(3, 6)).map(text -> text.substring(5)).containsExactly("north", "north", "mercy");
+        assertThat(generated.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(generated.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
     }
 
     /** Class 1 is the body, which north withholds. In mercy's style its background would be generated as air. */
@@ -72,7 +72,7 @@ class SyntheticDatasetTest {
 
         publishSamples(12);
 
-        assertThat(drawn).hasSize(12).containsOnly("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+        assertThat(generated).hasSize(12).containsOnly("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
     }
 
     @Test
@@ -82,7 +82,7 @@ class SyntheticDatasetTest {
 
         publishSamples(0);
 
-        assertThat(drawn).hasSize(4).filteredOn("3 as north"::equals).hasSize(2);
+        assertThat(generated).hasSize(4).filteredOn("3 as north"::equals).hasSize(2);
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class SyntheticDatasetTest {
 
         SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
 
-        assertThat(drawn).containsExactly("3 as north", "3 as north", "3 as north");
+        assertThat(generated).containsExactly("3 as north", "3 as north", "3 as north");
         assertThat(origin.shares()).containsExactly(new SiteShare(0.75, 0, 0, 0), new SiteShare(0.25, 0, 0, 1));
     }
 
@@ -316,7 +316,7 @@ class SyntheticDatasetTest {
         float ofMercy = new SiteCode(new Seed(1), 1).of(MERCY)[0];
         for (int at = 0; at < input.size(); at++) {
             if (at % 8 < 4 && input.at(at) == 1) {
-                drawn.add(at % 8 + " as " + (input.at(at + 4) == ofMercy ? MERCY : NORTH));
+                generated.add(at % 8 + " as " + (input.at(at + 4) == ofMercy ? MERCY : NORTH));
             }
         }
     }

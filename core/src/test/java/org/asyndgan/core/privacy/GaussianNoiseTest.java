@@ -16,7 +16,7 @@ class GaussianNoiseTest {
     /** A mean of a million has standard deviation 0.001, its second moment √2 / 1000, its fourth √96 / 1000. */
     @Test
     void hasTheMomentsOfTheNormalDistribution() {
-        double[] noise = draw(COUNT);
+        double[] noise = sample(COUNT);
 
         assertThat(moment(noise, 1)).isCloseTo(0, within(5e-3));
         assertThat(moment(noise, 2)).isCloseTo(1, within(7e-3));
@@ -26,7 +26,7 @@ class GaussianNoiseTest {
     /** The share below z, at a standard deviation of at most 0.0005. */
     @Test
     void hasItsDistributionFunction() {
-        double[] noise = draw(COUNT);
+        double[] noise = sample(COUNT);
         for (double z = -3; z <= 3; z += 0.5) {
             double below = 0;
             for (double one : noise) {
@@ -38,7 +38,7 @@ class GaussianNoiseTest {
 
     @Test
     void neighboursAreUncorrelated() {
-        double[] noise = draw(COUNT);
+        double[] noise = sample(COUNT);
         double sum = 0;
         for (int i = 0; i + 1 < COUNT; i++) {
             sum += noise[i] * noise[i + 1];
@@ -57,7 +57,7 @@ class GaussianNoiseTest {
         assertThat(noise[5]).isNotZero();
     }
 
-    private static double[] draw(int count) {
+    private static double[] sample(int count) {
         double[] noise = new double[count];
         GaussianNoise.fill(RANDOM.at("noise", 0), noise, 0, count);
         return noise;

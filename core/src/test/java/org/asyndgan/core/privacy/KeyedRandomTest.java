@@ -16,7 +16,7 @@ class KeyedRandomTest {
 
     @Test
     void repeatsAStep() {
-        assertThat(draw(keyedRandom, "pairs", 7)).isEqualTo(draw(new KeyedRandom(SECRET), "pairs", 7));
+        assertThat(sample(keyedRandom, "pairs", 7)).isEqualTo(sample(new KeyedRandom(SECRET), "pairs", 7));
     }
 
     @Test
@@ -24,10 +24,10 @@ class KeyedRandomTest {
         byte[] other = SECRET.clone();
         other[31]++;
 
-        assertThat(draw(keyedRandom, "pairs", 7))
-                .isNotEqualTo(draw(keyedRandom, "pairs", 8))
-                .isNotEqualTo(draw(keyedRandom, "noise", 7))
-                .isNotEqualTo(draw(new KeyedRandom(other), "pairs", 7));
+        assertThat(sample(keyedRandom, "pairs", 7))
+                .isNotEqualTo(sample(keyedRandom, "pairs", 8))
+                .isNotEqualTo(sample(keyedRandom, "noise", 7))
+                .isNotEqualTo(sample(new KeyedRandom(other), "pairs", 7));
     }
 
     /**
@@ -52,7 +52,7 @@ class KeyedRandomTest {
         assertThatThrownBy(() -> new KeyedRandom(Arrays.copyOf(SECRET, 8))).hasMessageContainingAll("8 bytes", "16");
     }
 
-    private static long[] draw(KeyedRandom keyedRandom, String purpose, long step) {
+    private static long[] sample(KeyedRandom keyedRandom, String purpose, long step) {
         return keyedRandom.at(purpose, step).longs(300).toArray();
     }
 }

@@ -234,12 +234,12 @@ class PrivacyLedgerTest {
             ledger.charge("second", history(2), new SubsampledGaussian(0.1, 4), NO_BUDGET, DELTA);
         }
 
-        LedgerState book = LedgerState.read(folder);
-        assertThat(book.charges())
+        LedgerState ledgerFile = LedgerState.read(folder);
+        assertThat(ledgerFile.charges())
                 .containsExactly(
                         new LedgerState.Charge("first", STEP, 1),
                         new LedgerState.Charge("second", new SubsampledGaussian(0.1, 4), 1));
-        assertThat(book.epsilon(DELTA))
+        assertThat(ledgerFile.epsilon(DELTA))
                 .isCloseTo(
                         org.asyndgan.core.privacy.RenyiBudget.NONE
                                 .plus(STEP, 1)

@@ -209,7 +209,7 @@ class ReferenceStepTest {
                 id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), RunSettings.DEFAULT, new Seed(3));
         Network d = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
         enlarge(d);
-        List<TrainingSample> pairs = new ArrayList<>();
+        List<TrainingSample> examples = new ArrayList<>();
         Adam adam = new Adam(d.parameters(), AdamSettings.GAN);
         return new Site(
                 id,
@@ -220,10 +220,10 @@ class ReferenceStepTest {
                         d,
                         adam,
                         masks,
-                        step -> pairs.stream().map(AugmentedSample::unchanged).toList(),
+                        step -> examples.stream().map(AugmentedSample::unchanged).toList(),
                         WarmUp.NONE,
                         Optional.empty()),
-                pairs);
+                examples);
     }
 
     /** Stretches each image to its own range, so that the reference does not depend on the product's normalisation. */
@@ -281,20 +281,20 @@ class ReferenceStepTest {
             Network network,
             SharedMasks masks,
             SiteDiscriminator discriminator,
-            List<TrainingSample> pairs) {
+            List<TrainingSample> examples) {
 
         /** The reference code takes the real images of the batch's own masks. */
         SiteGradient answer(SyntheticBatch batch) {
-            pairs.clear();
-            batch.masks().forEach(use -> pairs.add(masks.sample(use)));
+            examples.clear();
+            batch.masks().forEach(use -> examples.add(masks.sample(use)));
             return (SiteGradient) discriminator.answer(batch);
         }
 
         FloatTensor real(List<MaskUse> uses) {
             List<FloatTensor> images = new ArrayList<>();
             for (MaskUse use : uses) {
-                TrainingSample pair = masks.sample(use);
-                images.add(pair.image().reshape(1, 1, SIZE, SIZE));
+                TrainingSample sample = masks.sample(use);
+                images.add(sample.image().reshape(1, 1, SIZE, SIZE));
             }
             return FloatTensor.concatRows(images);
         }

@@ -32,14 +32,14 @@ class SampleAugmentationTest {
     void augmentsWithTheGivenProbability(Kind kind) {
         Change usual = SampleAugmentation.STRONG.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 0.25)));
-        TrainingSample pair = pair();
+        TrainingSample example = example();
         int changed = 0;
         int times = 400;
         for (int seed = 0; seed < times; seed++) {
-            TrainingSample shown = augmentation.of(pair, new SplittableRandom(seed));
-            changed += shown.image().equals(pair.image()) ? 0 : 1;
+            TrainingSample shown = augmentation.of(example, new SplittableRandom(seed));
+            changed += shown.image().equals(example.image()) ? 0 : 1;
             if (!OF_SHAPE.contains(kind)) {
-                assertThat(shown.labels()).isEqualTo(pair.labels());
+                assertThat(shown.labels()).isEqualTo(example.labels());
             }
         }
         // 100 of 400 trials, within four standard deviations of 8.7; very slight downsampling may change nothing.
@@ -54,7 +54,7 @@ class SampleAugmentationTest {
         Change usual = SampleAugmentation.STRONG.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 1)));
         for (int seed = 0; seed < 50; seed++) {
-            TrainingSample shown = augmentation.of(pair(), new SplittableRandom(seed));
+            TrainingSample shown = augmentation.of(example(), new SplittableRandom(seed));
             int agree = 0;
             for (int p = 0; p < SIDE * SIDE; p++) {
                 agree += (shown.image().at(p) > 0 ? 1 : 0) == shown.labels().at(p) ? 1 : 0;
@@ -66,13 +66,13 @@ class SampleAugmentationTest {
 
     @Test
     void isDeterministicForASeed() {
-        TrainingSample pair = pair();
+        TrainingSample example = example();
 
-        TrainingSample first = SampleAugmentation.STRONG.of(pair, new SplittableRandom(5));
+        TrainingSample first = SampleAugmentation.STRONG.of(example, new SplittableRandom(5));
 
-        assertThat(SampleAugmentation.STRONG.of(pair, new SplittableRandom(5))).isEqualTo(first);
-        assertThat(SampleAugmentation.STRONG.of(pair, new SplittableRandom(6))).isNotEqualTo(first);
-        assertThat(SampleAugmentation.NONE.of(pair, new SplittableRandom(5))).isSameAs(pair);
+        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(5))).isEqualTo(first);
+        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(6))).isNotEqualTo(first);
+        assertThat(SampleAugmentation.NONE.of(example, new SplittableRandom(5))).isSameAs(example);
     }
 
     @Test
@@ -158,10 +158,10 @@ class SampleAugmentationTest {
     @ParameterizedTest
     @CsvSource({"1, 7, 0", "2, 7, 1", "4, 1, 1", "4, 2, 2", "4, 7, 3"})
     void dropsWholeChannelsButNeverAll(int channels, int magnitude, int mostDropped) {
-        var sample = new TrainingSample(FloatTensor.zeros(channels, SIDE, SIDE), pair().labels());
+        var sample = new TrainingSample(FloatTensor.zeros(channels, SIDE, SIDE), example().labels());
         SampleAugmentation augmentation = SampleAugmentation.parse("drop-channel=" + magnitude + "@1");
         SplittableRandom random = new SplittableRandom(1);
-        long most = 0;
+        long max = 0;
 
         for (int i = 0; i < 50; i++) {
             TrainingSample changed = augmentation.of(sample, random);
@@ -170,14 +170,14 @@ class SampleAugmentationTest {
             for (int c = 0; c < channels; c++) {
                 assertThat(image.rows(c, c + 1).toArray()).containsOnly(image.at(c * SIDE * SIDE) == -1 ? -1f : 0f);
             }
-            most = Math.max(
-                    most,
+            max = Math.max(
+                    max,
                     IntStream.range(0, channels)
                             .filter(c -> image.at(c * SIDE * SIDE) == -1)
                             .count());
         }
 
-        assertThat(most).isEqualTo(mostDropped);
+        assertThat(max).isEqualTo(mostDropped);
     }
 
     @Test
@@ -197,23 +197,23 @@ class SampleAugmentationTest {
 
     @ParameterizedTest
     @CsvSource({"rotate, 181.0, 0.2, 180.0", "shift, 0.0, 0.2, 1.0", "shift, NaN, 0.2, 1.0", "blur, 1.0, 1.5, 32.0"})
-    void refusesSettingsThatEraseTheImage(String kind, double most, double share, double limit) {
+    void refusesSettingsThatEraseTheImage(String kind, double max, double share, double limit) {
         String usual = SampleAugmentation.STRONG
                 .changes()
                 .get(Kind.valueOf(kind.toUpperCase(java.util.Locale.ROOT)))
                 .toString();
 
-        assertThatThrownBy(() -> SampleAugmentation.parse(kind + "=" + most + "@" + share))
+        assertThatThrownBy(() -> SampleAugmentation.parse(kind + "=" + max + "@" + share))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "The augmentation " + kind + "=" + most + "@" + share + " must be above 0 and at most " + limit
+                        "The augmentation " + kind + "=" + max + "@" + share + " must be above 0 and at most " + limit
                                 + ", with a probability above 0 and at most 1, such as "
                                 + kind
                                 + "=" + usual);
     }
 
     /** A bright rectangle, off the middle, whose label is 1. */
-    private static TrainingSample pair() {
+    private static TrainingSample example() {
         float[] image = new float[SIDE * SIDE];
         byte[] labels = new byte[SIDE * SIDE];
         for (int p = 0; p < image.length; p++) {

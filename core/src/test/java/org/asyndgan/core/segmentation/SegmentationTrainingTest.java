@@ -34,8 +34,8 @@ class SegmentationTrainingTest {
             0.1,
             "segmentation.augmentation",
             "none"));
-    private static final List<TrainingSample> RIGHT = List.of(pair(1, 1), pair(0.9f, 1), pair(0.8f, 1));
-    private static final List<TrainingSample> MISLEADING = List.of(pair(1, 0), pair(0.9f, 0), pair(0.8f, 0));
+    private static final List<TrainingSample> RIGHT = List.of(sample(1, 1), sample(0.9f, 1), sample(0.8f, 1));
+    private static final List<TrainingSample> MISLEADING = List.of(sample(1, 0), sample(0.9f, 0), sample(0.8f, 0));
 
     @Test
     void showsEverySampleEquallyOftenAndRealOnesAboutHalfOfTheTime() {
@@ -43,7 +43,7 @@ class SegmentationTrainingTest {
         var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
                 .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
-        training.learnFrom(RIGHT, List.of(pair(0.5f, 1)));
+        training.learnFrom(RIGHT, List.of(sample(0.5f, 1)));
 
         finish(training);
 
@@ -59,7 +59,7 @@ class SegmentationTrainingTest {
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
         var healthy = new TrainingSample(FloatTensor.zeros(1, 2, 2), LabelMap.of(2, 2, 2, new byte[4]));
         List<TrainingSample> samples = new ArrayList<>(Collections.nCopies(47, healthy));
-        samples.add(pair(1, 1));
+        samples.add(sample(1, 1));
         training.learnFrom(samples);
 
         finish(training);
@@ -162,7 +162,7 @@ class SegmentationTrainingTest {
     }
 
     /** A bright row above a dark one. */
-    private static TrainingSample pair(float bright, int classOfBright) {
+    private static TrainingSample sample(float bright, int classOfBright) {
         byte above = (byte) classOfBright;
         byte below = (byte) (1 - classOfBright);
         return new TrainingSample(

@@ -38,7 +38,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = started(run);
         simulated.runTo(3);
         simulated.kill(MERCY);
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         return simulated;
     }
 
@@ -49,7 +49,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = withoutMercyFromStep3(SYNC);
 
         simulated.pass(Duration.ofDays(3));
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.loop().awaited()).containsExactly(MERCY);
         simulated.startSite(MERCY);
         simulated.runTo(STEPS);
@@ -66,11 +66,11 @@ class AbsenceSimulation {
         simulated.pass(Duration.ofSeconds(20));
         simulated.startGenerator();
         simulated.pass(Duration.ofSeconds(20));
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.generator().version().step()).isEqualTo(step);
 
         simulated.pass(Duration.ofSeconds(11));
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.generator().version().step()).isEqualTo(step + 1);
     }
 
@@ -180,7 +180,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = started(ASYNC);
         simulated.kill(MERCY);
 
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
 
         assertThat(simulated.generator().version().step()).isZero();
         assertThat(simulated.loop().awaited()).containsExactly(MERCY);

@@ -14,20 +14,20 @@ public final class MemoryAccount implements PrivacyAccount {
 
     private final Set<InputHashChain> charged = new HashSet<>();
     private final DpSgdSettings training;
-    private final long most;
+    private final long max;
 
     /** The account of a site that samples two images per step, with noise 1. */
-    public MemoryAccount(int images, long most) {
+    public MemoryAccount(int images, long max) {
         this(
                 new DpSgdSettings(
                         "image", IntStream.range(0, images).mapToObj(List::of).toList(), 2, 1, 1, 1e-5),
-                most);
+                max);
     }
 
-    /** Creates an account that pays for at most {@code most} steps. */
-    public MemoryAccount(DpSgdSettings training, long most) {
+    /** Creates an account that pays for at most {@code max} steps. */
+    public MemoryAccount(DpSgdSettings training, long max) {
         this.training = training;
-        this.most = most;
+        this.max = max;
     }
 
     /** Steps paid for. */
@@ -47,7 +47,7 @@ public final class MemoryAccount implements PrivacyAccount {
 
     @Override
     public boolean charge(InputHashChain history) {
-        return charged.contains(history) || (charged.size() < most && charged.add(history));
+        return charged.contains(history) || (charged.size() < max && charged.add(history));
     }
 
     @Override
@@ -59,6 +59,6 @@ public final class MemoryAccount implements PrivacyAccount {
 
     @Override
     public double spent() {
-        return Math.min(1, (double) charged.size() / most);
+        return Math.min(1, (double) charged.size() / max);
     }
 }

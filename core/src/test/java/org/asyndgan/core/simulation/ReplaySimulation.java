@@ -57,7 +57,7 @@ class ReplaySimulation {
     }
 
     @Test
-    void replayAndAuditFollowARollbackInTheJournal() {
+    void replayAndAuditCoverOnlyTheRetainedJournal() {
         long weights = simulated.generator().checksum();
         simulated.log.journal().deleteBefore(6);
 

@@ -190,7 +190,7 @@ public final class SimulatedRun {
     }
 
     /** Enough polls for everything that can happen within a step. */
-    public void turnAWhile(Runnable worker) {
+    public void pollAWhile(Runnable worker) {
         for (int turn = 0; turn < 50; turn++) {
             worker.run();
             sites.values().forEach(SiteLoop::pollOnce);

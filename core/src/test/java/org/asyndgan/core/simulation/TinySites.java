@@ -48,12 +48,12 @@ public final class TinySites {
         ImageIO.write(picture, "png", file.toFile());
     }
 
-    private static Path site(Path folder, int pairs, SplittableRandom random) {
+    private static Path site(Path folder, int samples, SplittableRandom random) {
         try {
             Files.createDirectories(folder.resolve("images"));
             Files.createDirectories(folder.resolve("labels"));
             StringBuilder manifest = new StringBuilder("file,split\n");
-            for (int n = 0; n < pairs; n++) {
+            for (int n = 0; n < samples; n++) {
                 BufferedImage image = new BufferedImage(SIZE, SIZE, BufferedImage.TYPE_BYTE_GRAY);
                 BufferedImage label = new BufferedImage(SIZE, SIZE, BufferedImage.TYPE_BYTE_GRAY);
                 int left = random.nextInt(4);

@@ -249,8 +249,8 @@ class CopyCheckTest {
         List<TrainingSample> twice =
                 IntStream.range(0, 16).mapToObj(i -> head(RUN, i % 8, i % 8)).toList();
 
-        for (List<TrainingSample> pairs : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
-            assertThat(TexturedSite.of(RUN, pairs)
+        for (List<TrainingSample> samples : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
+            assertThat(TexturedSite.of(RUN, samples)
                             .check(Mode.PAUSE, List.of())
                             .summary()
                             .threshold())

@@ -48,7 +48,7 @@ class DiscriminatorAugmentationTest {
     @Test
     void movesAMaskWithItsImage() {
         SplittableRandom random = new SplittableRandom(4);
-        List<TrainingSample> pairs = IntStream.range(0, ROWS)
+        List<TrainingSample> samples = IntStream.range(0, ROWS)
                 .mapToObj(row -> {
                     byte[] classes = new byte[SIDE * SIDE];
                     float[] pixels = new float[SIDE * SIDE];
@@ -61,10 +61,10 @@ class DiscriminatorAugmentationTest {
                 })
                 .toList();
 
-        DiscriminatorInput changed = new DiscriminatorInput(RUN, AugmentedSample.synthetic(RUN, pairs, 7));
+        DiscriminatorInput changed = new DiscriminatorInput(RUN, AugmentedSample.synthetic(RUN, samples, 7));
 
         assertThat(changed.masks())
-                .isNotEqualTo(DiscriminatorInput.of(RUN, pairs).masks());
+                .isNotEqualTo(DiscriminatorInput.of(RUN, samples).masks());
         FloatTensor foreground = changed.masks().channels(1, 2);
         for (int p = 0; p < foreground.size(); p++) {
             assertThat(changed.tensors().get(DiscriminatorBatch.IMAGE).at(p) > -1)
@@ -98,10 +98,10 @@ class DiscriminatorAugmentationTest {
 
     private static DiscriminatorInput shown(RunSettings run, FloatTensor images) {
         LabelMap blank = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
-        List<TrainingSample> pairs = IntStream.range(0, images.dim(0))
+        List<TrainingSample> samples = IntStream.range(0, images.dim(0))
                 .mapToObj(row -> new TrainingSample(images.row(row), blank))
                 .toList();
-        return new DiscriminatorInput(run, AugmentedSample.synthetic(run, pairs, 7));
+        return new DiscriminatorInput(run, AugmentedSample.synthetic(run, samples, 7));
     }
 
     private static FloatTensor random(long seed, int... shape) {

@@ -60,7 +60,7 @@ class DpSgdStepTest {
         try (Network steep = network()) {
             for (Network network : List.of(steep, new LinearNetwork(3, 1, 0.9f, 0.9f, 0.05f).asDiscriminator())) {
                 List<float[]> each =
-                        all.stream().map(pair -> alone(network, pair)).toList();
+                        all.stream().map(example -> alone(network, example)).toList();
 
                 double[] computed = gradient(network, training(UNITS, 4, NEXT_TO_NO_NOISE), 0);
 
@@ -80,8 +80,8 @@ class DpSgdStepTest {
     void noUnitMovesTheSumByMoreThanTheClippingNorm() {
         try (Network network = network()) {
             assertThat(sum(network, List.of())).containsOnly(0);
-            for (TrainingSample pair : all) {
-                double[] one = sum(network, List.of(pair));
+            for (TrainingSample example : all) {
+                double[] one = sum(network, List.of(example));
                 assertThat(spread(one) * Math.sqrt(one.length)).isStrictlyBetween(0.99, 1.0);
             }
         }
@@ -112,10 +112,10 @@ class DpSgdStepTest {
 
     @Test
     void theNumberOfPassesIsIndependentOfTheSampleSize() {
-        for (int drawn = 0; drawn <= 4; drawn++) {
+        for (int sampled = 0; sampled <= 4; sampled++) {
             AtomicInteger passes = new AtomicInteger();
             try (Network network = new WatchedNetwork(network(), input -> passes.incrementAndGet())) {
-                sum(network, all.subList(0, drawn));
+                sum(network, all.subList(0, sampled));
             }
             assertThat(passes).as("4 rows, 3 a pass").hasValue(2);
         }
@@ -142,12 +142,12 @@ class DpSgdStepTest {
         int both = 0;
         RandomGenerator keyedRandom = new Seed(5).random();
         for (int step = 0; step < 2000; step++) {
-            List<TrainingSample> drawn = half.poissonSample(keyedRandom).stream()
+            List<TrainingSample> sampled = half.poissonSample(keyedRandom).stream()
                     .map(AugmentedSample::applied)
                     .toList();
-            assertThat(drawn.size()).isLessThanOrEqualTo(2);
-            both += drawn.size() == 2 ? 1 : 0;
-            drawn.forEach(pair -> counts.merge(pair.image(), 1, Integer::sum));
+            assertThat(sampled.size()).isLessThanOrEqualTo(2);
+            both += sampled.size() == 2 ? 1 : 0;
+            sampled.forEach(example -> counts.merge(example.image(), 1, Integer::sum));
         }
 
         assertThat(counts.get(all.get(0).image())).isCloseTo(500, within(110));
@@ -160,15 +160,15 @@ class DpSgdStepTest {
     @Test
     void aUnitsSampleDoesNotDependOnTheOtherSampledUnits() {
         for (int seed = 0; seed < 50; seed++) {
-            List<FloatTensor> whole = drawn(UNITS.size(), seed);
+            List<FloatTensor> whole = sampled(UNITS.size(), seed);
             assertThat(whole).hasSize(UNITS.size());
             for (int expected = 1; expected < UNITS.size(); expected++) {
-                assertThat(drawn(expected, seed)).isSubsetOf(whole);
+                assertThat(sampled(expected, seed)).isSubsetOf(whole);
             }
         }
     }
 
-    private List<FloatTensor> drawn(int expected, long seed) {
+    private List<FloatTensor> sampled(int expected, long seed) {
         RunSettings run = RUN.with(Map.of("image.symmetry", "DIHEDRAL", "discriminator.augmented", true));
         return half(run, new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(), training(UNITS, expected, 1))
                 .poissonSample(new Seed(seed).random())
@@ -244,10 +244,10 @@ class DpSgdStepTest {
         return IntStream.range(0, half.length).mapToDouble(i -> 2.0 * half[i]).toArray();
     }
 
-    private double[] sum(Network network, List<TrainingSample> pairs) {
+    private double[] sum(Network network, List<TrainingSample> samples) {
         double[] sum = new double[network.parameters().count()];
         half(RUN, network, training(UNITS, 2, 1))
-                .addClipped(pairs.stream().map(AugmentedSample::unchanged).toList(), all.get(0), sum);
+                .addClipped(samples.stream().map(AugmentedSample::unchanged).toList(), all.get(0), sum);
         return sum;
     }
 
@@ -263,10 +263,10 @@ class DpSgdStepTest {
         return IntStream.range(0, count).mapToObj(List::of).toList();
     }
 
-    private static float[] alone(Network network, TrainingSample pair) {
-        FloatTensor x = row(pair.labels().oneHot());
+    private static float[] alone(Network network, TrainingSample example) {
+        FloatTensor x = row(example.labels().oneHot());
         NamedTensors logits = network.forward(
-                NamedTensors.of(DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(pair.image()))));
+                NamedTensors.of(DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(example.image()))));
         DiscriminatorLoss.Result result = LOSS.ofDiscriminator(logits, x, true);
         network.parameters().zeroGradients();
         network.accumulateGradients(result.gradient());

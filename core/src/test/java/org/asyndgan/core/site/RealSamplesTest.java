@@ -89,7 +89,7 @@ class RealSamplesTest {
         return RealSamples.of(TinySite.RUN.with("batchSize", batchSize), masks, TinySite.RANDOM);
     }
 
-    private static List<FloatTensor> images(List<AugmentedSample> pairs) {
-        return pairs.stream().map(sample -> sample.applied().image()).toList();
+    private static List<FloatTensor> images(List<AugmentedSample> samples) {
+        return samples.stream().map(sample -> sample.applied().image()).toList();
     }
 }

@@ -35,7 +35,7 @@ class SiteLoopTest {
     private final Log log = new Log();
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<SiteReport> seen = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private Optional<PrivacyAccount> account = Optional.empty();
     private boolean sendsRealScores;
     private long nanos;
@@ -52,7 +52,7 @@ class SiteLoopTest {
 
     @Test
     void withholdsScoresOfRealImages() {
-        draw(1);
+        sendBatches(1);
         drain(start());
 
         SiteReport sent = ((SiteGradient) log.sent.get(0)).report();
@@ -68,7 +68,7 @@ class SiteLoopTest {
     @Test
     void sendsScoresOnRequestButNeverUnderDifferentialPrivacy() {
         sendsRealScores = true;
-        draw(1);
+        sendBatches(1);
         drain(start());
         account = Optional.of(new MemoryAccount(4, 10));
 
@@ -79,7 +79,7 @@ class SiteLoopTest {
     @Test
     void resumesAfterLeaving() {
         SiteLoop loop = start();
-        draw(2);
+        sendBatches(2);
         loop.pollOnce();
         loop.leave(new Participation(ParticipationState.LEFT, ""));
         loop.leave(new Participation(ParticipationState.LEFT, ""));
@@ -97,7 +97,7 @@ class SiteLoopTest {
     /** The first snapshot is saved after the first batch. */
     @Test
     void replaysOneBatchPerPollAndCanStopInBetween() {
-        draw(5);
+        sendBatches(5);
         drain(start());
         float[] undisturbed = TinySite.weights(discriminator);
 
@@ -109,17 +109,17 @@ class SiteLoopTest {
 
         assertThat(TinySite.weights(discriminator)).isEqualTo(undisturbed);
         assertThat(log.sent).hasSize(5);
-        assertThat(told).containsExactly("started at 0 after 0", "started at 5 after 3");
+        assertThat(reported).containsExactly("started at 0 after 0", "started at 5 after 3");
         assertThat(log.presented).containsOnly(ParticipationState.JOINED);
     }
 
     @Test
     void refusesAnInvalidBatchAndAnUnreadableRecordOnceAndFreeOfCharge() {
         account = Optional.of(new MemoryAccount(4, 2));
-        draw(1);
+        sendBatches(1);
         log.batches.add(new SiteInbox.Received(site.batch(10), 1));
         log.batches.add(new SiteInbox.Invalid(2, "is no Avro"));
-        draw(1);
+        sendBatches(1);
 
         drain(start());
         drain(start());
@@ -130,14 +130,14 @@ class SiteLoopTest {
 
     @Test
     void refusesAllOpenBatchesWhenUnreadOnesWereDeleted() {
-        draw(1);
+        sendBatches(1);
         drain(start());
-        draw(2);
+        sendBatches(2);
         log.first = 3;
 
         SiteLoop loop = start();
         drain(loop);
-        draw(1);
+        sendBatches(1);
         drain(loop);
         drain(start());
 
@@ -150,18 +150,18 @@ class SiteLoopTest {
     @Test
     void recoversIfRecordsExpireDuringAReplay() {
         account = Optional.of(new MemoryAccount(4, 100));
-        draw(6);
+        sendBatches(6);
         drain(start());
         SiteLoop loop = start();
         loop.pollOnce();
         log.first = 4;
-        draw(1);
+        sendBatches(1);
 
         drain(loop);
         float[] weights = TinySite.weights(discriminator);
         drain(start());
 
-        assertThat(told).containsOnlyOnce("lost 3 to 6");
+        assertThat(reported).containsOnlyOnce("lost 3 to 6");
         assertThat(answered()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
         assertThat(TinySite.weights(discriminator)).isEqualTo(weights);
     }
@@ -169,7 +169,7 @@ class SiteLoopTest {
     @Test
     void leavesWhenItsBudgetIsSpentAndStaysAwayAfterARestart() {
         account = Optional.of(new MemoryAccount(4, 3));
-        draw(5);
+        sendBatches(5);
         drain(start());
 
         drain(start());
@@ -196,7 +196,7 @@ class SiteLoopTest {
     /** The centre replaces the latest batch and deletes its answer, and the staff resume the site every time. */
     @Test
     void aTruncatedLogDoesNotResetTheAnswerLimit() {
-        draw(1);
+        sendBatches(1);
         drain(start());
 
         assertThatThrownBy(() -> {
@@ -217,10 +217,10 @@ class SiteLoopTest {
 
     @Test
     void pausesAtATruncatedLogAndWarmsUpAgainBeforeItsNextAnswer() {
-        draw(3);
+        sendBatches(3);
         drain(start());
         log.answered = 1;
-        draw(1);
+        sendBatches(1);
 
         drain(start());
         assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
@@ -239,13 +239,13 @@ class SiteLoopTest {
     @ValueSource(booleans = {false, true})
     void pausesAtAReplayOfOtherBatchesThanItAnswered(boolean isPrivate) {
         account = isPrivate ? Optional.of(new MemoryAccount(4, 100)) : Optional.empty();
-        draw(3);
+        sendBatches(3);
         drain(start());
         log.batches.set(
                 1,
                 new SiteInbox.Received(
                         site.batch(new GeneratorVersion(1, 1), site.batch(7).images()), 1));
-        draw(1);
+        sendBatches(1);
 
         drain(start());
         assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
@@ -258,9 +258,9 @@ class SiteLoopTest {
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1, Long.MAX_VALUE})
     void pausesAtAForgedOffset(long offset) {
-        draw(2);
+        sendBatches(2);
         log.batches.add(new SiteInbox.Invalid(offset, "is not Avro"));
-        draw(1);
+        sendBatches(1);
 
         drain(start());
 
@@ -270,13 +270,13 @@ class SiteLoopTest {
 
     @Test
     void pausesOnceAfterItsJournalWasRestoredFromABackup() throws IOException {
-        draw(1);
+        sendBatches(1);
         drain(start());
         byte[] backup = Files.readAllBytes(journal);
-        draw(2);
+        sendBatches(2);
         drain(start());
         Files.write(journal, backup);
-        draw(1);
+        sendBatches(1);
 
         drain(start());
         assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
@@ -287,11 +287,11 @@ class SiteLoopTest {
 
     @Test
     void pausesIfItCanNeitherReplayNorSaveItsNewWarmUp() {
-        draw(3);
+        sendBatches(3);
         drain(start());
         snapshots.fill(true);
         log.first = 3;
-        draw(1);
+        sendBatches(1);
 
         drain(start());
 
@@ -301,7 +301,7 @@ class SiteLoopTest {
 
     @Test
     void pausesAtTheFourthReplayThatRetentionPrevents() {
-        draw(2);
+        sendBatches(2);
         drain(start());
 
         for (int deletion = 1; deletion <= 4; deletion++) {
@@ -318,11 +318,11 @@ class SiteLoopTest {
     @ValueSource(booleans = {false, true})
     void resumesOnAnotherEngineAfterACrashWithoutRecomputingAnAnswer(boolean isPrivate) {
         account = isPrivate ? Optional.of(new MemoryAccount(4, 100)) : Optional.empty();
-        draw(3);
+        sendBatches(3);
         drain(start());
         log.answered = 2;
         engine = "two threads";
-        draw(2);
+        sendBatches(2);
 
         drain(start());
         float[] weights = TinySite.weights(discriminator);
@@ -337,7 +337,7 @@ class SiteLoopTest {
     @Test
     void chargesAgainForBatchesThatAreDeletedAndSentAgain() {
         account = Optional.of(new MemoryAccount(4, 3));
-        draw(3);
+        sendBatches(3);
         drain(start());
         log.first = 3;
         log.batches.add(new SiteInbox.Received(site.batch(1), 3));
@@ -353,7 +353,7 @@ class SiteLoopTest {
     void aNewerWorkerWithTheSameStateFolderFencesTheOlderOneWithoutTheLog() {
         SiteLoop older = start();
         start();
-        draw(1);
+        sendBatches(1);
 
         assertThatThrownBy(older::pollOnce).hasMessageContaining("ADG-121");
         assertThat(log.sent).isEmpty();
@@ -371,7 +371,7 @@ class SiteLoopTest {
 
     @Test
     void repeatsTheLatestAnswerIfTheLogDidNotStoreIt() {
-        draw(2);
+        sendBatches(2);
         drain(start());
         log.answered = 1;
 
@@ -381,7 +381,7 @@ class SiteLoopTest {
         assertThat(log.sent.get(2)).isEqualTo(log.sent.get(1));
     }
 
-    private void draw(int batches) {
+    private void sendBatches(int batches) {
         for (int i = 0; i < batches; i++) {
             log.batches.add(new SiteInbox.Received(site.batch(log.batches.size()), log.batches.size()));
         }
@@ -408,7 +408,7 @@ class SiteLoopTest {
         SiteObserver observer = new SiteObserver() {
             @Override
             public void started(long position, long replayed) {
-                told.add("started at " + position + " after " + replayed);
+                reported.add("started at " + position + " after " + replayed);
             }
 
             @Override
@@ -418,7 +418,7 @@ class SiteLoopTest {
 
             @Override
             public void lost(long from, long to, String reason) {
-                told.add("lost " + from + " to " + to);
+                reported.add("lost " + from + " to " + to);
             }
         };
         discriminator = site.discriminator(TinySite.RUN, account);

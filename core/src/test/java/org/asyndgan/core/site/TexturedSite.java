@@ -25,8 +25,8 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
                 run, IntStream.range(0, patients).mapToObj(i -> head(run, i, i)).toList());
     }
 
-    static TexturedSite of(RunSettings run, List<TrainingSample> pairs) {
-        SiteDataset dataset = SiteDataset.of("mercy", run.dataset(), pairs);
+    static TexturedSite of(RunSettings run, List<TrainingSample> samples) {
+        SiteDataset dataset = SiteDataset.of("mercy", run.dataset(), samples);
         return new TexturedSite(run, dataset, SharedMasks.of(run, dataset, new byte[16]));
     }
 

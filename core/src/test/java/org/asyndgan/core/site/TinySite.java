@@ -70,8 +70,8 @@ public final class TinySite {
             Optional<PrivacyAccount> account,
             Function<Network, Optimizer> optimizer) {
         Network network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f).asDiscriminator();
-        RealSamples pairs = RealSamples.of(run, masks, RANDOM);
-        return new SiteDiscriminator(run, network, optimizer.apply(network), masks, pairs, WARM_UP, account);
+        RealSamples samples = RealSamples.of(run, masks, RANDOM);
+        return new SiteDiscriminator(run, network, optimizer.apply(network), masks, samples, WARM_UP, account);
     }
 
     /** One grey image, brighter with each step. */

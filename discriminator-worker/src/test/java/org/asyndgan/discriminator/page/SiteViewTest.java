@@ -140,18 +140,18 @@ class SiteViewTest {
     }
 
     private static SharedMasks masks() {
-        List<TrainingSample> pairs = new java.util.ArrayList<>();
-        for (int pair = 0; pair < 4; pair++) {
+        List<TrainingSample> samples = new java.util.ArrayList<>();
+        for (int sample = 0; sample < 4; sample++) {
             float[] pixels = new float[SIDE * SIDE];
             for (int i = 0; i < pixels.length; i++) {
-                pixels[i] = i / SIDE < 4 * (pair + 1) ? 0.5f : -1 + i % SIDE / 16f;
+                pixels[i] = i / SIDE < 4 * (sample + 1) ? 0.5f : -1 + i % SIDE / 16f;
             }
-            pairs.add(new TrainingSample(
+            samples.add(new TrainingSample(
                     FloatTensor.of(pixels, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE])));
         }
         return new SharedMasks(
                 new SiteId("mercy"),
-                SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
+                SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), samples),
                 "a secret of the test".getBytes(StandardCharsets.UTF_8),
                 RunSettings.DEFAULT,
                 new Seed(1));

@@ -118,7 +118,7 @@ class CanariesTest {
     /** Samples of the included canaries, whose first two pixels encode the canary's index. */
     private SharedMasks masks() {
         SplittableRandom coin = new SplittableRandom(7);
-        List<TrainingSample> pairs = new ArrayList<>();
+        List<TrainingSample> samples = new ArrayList<>();
         LabelMap labels = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
         for (int i = 0; i < CANARIES; i++) {
             isIn[i] = coin.nextBoolean();
@@ -128,12 +128,12 @@ class CanariesTest {
                 int low = i % BASE;
                 image[0] = high / HALF - 1;
                 image[1] = low / HALF - 1;
-                pairs.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), labels));
+                samples.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), labels));
             }
         }
         return new SharedMasks(
                 new SiteId("mercy"),
-                SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
+                SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), samples),
                 "secret".getBytes(StandardCharsets.UTF_8),
                 RunSettings.DEFAULT,
                 new Seed(3));
@@ -190,11 +190,11 @@ class CanariesTest {
         @Override
         public void accumulateGradients(NamedTensors outputGradient) {
             for (int row = 0; row < input.dim(0); row++) {
-                shout(row);
+                addGradient(row);
             }
         }
 
-        private void shout(int row) {
+        private void addGradient(int row) {
             if (canary(row) != NONE) {
                 gradients[canary(row)] += 1000;
             }
@@ -204,7 +204,7 @@ class CanariesTest {
         public void perSampleGradients(NamedTensors outputGradient, SampleGradientConsumer use) {
             for (int row = 0; row < input.dim(0); row++) {
                 parameters.zeroGradients();
-                shout(row);
+                addGradient(row);
                 use.accept(row, gradients);
             }
         }

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /**
  * A lower bound on ε from one run (Steinke, Nasr and Jagielski 2023, arXiv:2305.08846, theorem 5.2).
  *
- * <p>Each of m canaries is in the training by a fair coin. Somebody who sees what the training gave guesses the r that are
+ * <p>Each of m canaries is included with probability 1/2. An attacker who sees the result guesses the r that are
  * most plainly in or out, and v guesses are right. With ε-differential privacy each is right with probability at most q =
  * e^ε / (1 + e^ε), so that so many right ones have probability at most
  *
@@ -60,12 +60,12 @@ final class CanaryBound {
             upper += mass[k];
         }
         double below = 0;
-        double most = 0;
+        double max = 0;
         for (int i = 1; i <= right; i++) {
             below += mass[right - i];
-            most = Math.max(most, below / i);
+            max = Math.max(max, below / i);
         }
-        return upper + 2 * canaries * delta * most;
+        return upper + 2 * canaries * delta * max;
     }
 
     private static double[] binomial(int n, double q) {

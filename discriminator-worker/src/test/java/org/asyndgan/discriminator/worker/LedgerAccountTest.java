@@ -72,16 +72,16 @@ class LedgerAccountTest {
     @Test
     void aRepeatedStepHasTheSameRandomNumbersAndIsFree() {
         double spent = spend("run", 2);
-        long coin = coin();
+        long randomNumber = randomNumber();
 
         assertThat(spend("run", 2))
                 .isEqualTo(spent)
                 .isEqualTo(new PrivacyPlan(2.0 / PAIRS, 3, 1e-5)
                         .spent(plan("run", 3).noise(), 2));
-        assertThat(coin()).isEqualTo(coin);
+        assertThat(randomNumber()).isEqualTo(randomNumber);
     }
 
-    private long coin() {
+    private long randomNumber() {
         try (var account = new LedgerAccount(folder, "run", plan("run", 3))) {
             return account.keyedRandom().at("noise", 0).nextLong();
         }

@@ -242,7 +242,7 @@ class SiteWorkerIT {
         answer(start(Map.of()), first, 0, 1).stop();
         AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
         audit.append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
-        draw(first, 1, 2);
+        sendBatches(first, 1, 2);
 
         Started paused = start(Map.of());
         paused.until(() -> presences(first).contains(ParticipationState.PAUSED)
@@ -268,8 +268,8 @@ class SiteWorkerIT {
                 run.dataset());
         Started site = answer(start(Map.of()), run, 0, 1);
 
-        draw(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
-        draw(run, 2, 3);
+        sendBatches(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
+        sendBatches(run, 2, 3);
         site.until(() -> answers(run).size() > 1);
         site.stop();
         int before = manifests(run).size();
@@ -303,7 +303,7 @@ class SiteWorkerIT {
                 new LogWriter(link.broker(), "centre", link.topics(run).maxBytes())) {
             writer.write(Stream.of(new ProducerRecord<>(topic.name(), "key", new byte[] {7, 7})));
         }
-        draw(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
+        sendBatches(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
         // After a commit marker with the largest offset, Kafka's client accepts any offset.
         overwriteOffsets(topic, 0, Long.MAX_VALUE, -1);
 
@@ -357,7 +357,7 @@ class SiteWorkerIT {
                 var writer = new LogWriter(link.broker(), "test", runs.maxBytes())) {
             writer.write(Stream.of(registry.record(runs, new RunStatus(run, false))));
         }
-        draw(run, 0, 1);
+        sendBatches(run, 0, 1);
         start(manualApproval()).until(() -> presences(run).size() > 2);
 
         assertThat(presences(run)).endsWith(ParticipationState.AWAITING_APPROVAL);
@@ -382,7 +382,7 @@ class SiteWorkerIT {
         person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
         site.until(() -> presences(run).contains(ParticipationState.PAUSED));
         deletePatient("p1");
-        draw(run, 0, 1);
+        sendBatches(run, 0, 1);
         person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         await().forever().until(() -> site.exit().isDone() || presences(run).size() > 3);
 
@@ -467,15 +467,15 @@ class SiteWorkerIT {
         Files.write(ledger, newer);
         FolderTree.remove(folder.resolve("state/private"));
         Started site = start(privacy());
-        draw(run, 4, 90);
+        sendBatches(run, 4, 90);
         site.until(() -> retirements(run).contains("ADG-425"));
         site.stop();
 
-        LedgerState book = LedgerState.read(ledger.getParent());
-        assertThat(book.charges().stream().mapToLong(LedgerState.Charge::steps).sum())
+        LedgerState ledgerFile = LedgerState.read(ledger.getParent());
+        assertThat(ledgerFile.charges().stream().mapToLong(LedgerState.Charge::steps).sum())
                 .isEqualTo(answers(run).size())
                 .isBetween(74L, 75L);
-        assertThat(book.epsilon(1e-5)).isBetween(2.95, 3.0);
+        assertThat(ledgerFile.epsilon(1e-5)).isBetween(2.95, 3.0);
         assertThat(presences(run)).endsWith(ParticipationState.BUDGET_SPENT);
         Map<String, Object> named = new HashMap<>(privacy());
         named.put("asyndgan.run", "abandoned");
@@ -533,7 +533,7 @@ class SiteWorkerIT {
         SiteDataset read =
                 SiteDataset.load(files, new ClassTable(List.of(0, 1)), DatasetSettings.resized(SIDE, Modality.RGB));
         List<String> names =
-                files.cases(Split.TRAIN).stream().map(pair -> pair.name()).toList();
+                files.cases(Split.TRAIN).stream().map(sample -> sample.name()).toList();
         assertThat(names).hasSize(PAIRS);
         for (int i = 0; i < names.size(); i++) {
             byte[] labels = published.get(names.get(i)).labels().toArray();
@@ -587,20 +587,20 @@ class SiteWorkerIT {
 
     private Started answer(Started site, RunSettings run, int from, int to) {
         site.until(() -> presences(run).contains(ParticipationState.JOINED));
-        draw(run, from, to);
+        sendBatches(run, from, to);
         site.until(() -> answers(run).size() == to);
         return site;
     }
 
-    private void draw(RunSettings run, int from, int to) {
-        draw(
+    private void sendBatches(RunSettings run, int from, int to) {
+        sendBatches(
                 run,
                 from,
                 to,
                 FloatTensor.zeros(1, 1, run.image().size(), run.image().size()));
     }
 
-    private void draw(RunSettings run, int from, int to, FloatTensor images) {
+    private void sendBatches(RunSettings run, int from, int to, FloatTensor images) {
         List<MaskUse> uses =
                 List.of(new MaskUse(read(link.topics(run).masks(MERCY)).get(0).id(), 0));
         try (GeneratorLink generator = new GeneratorLink(link, run, List.of(MERCY))) {
@@ -679,10 +679,10 @@ class SiteWorkerIT {
         manifest(data, files);
     }
 
-    private static List<String> copy(Path from, Path to, int most) throws IOException {
+    private static List<String> copy(Path from, Path to, int max) throws IOException {
         Files.createDirectories(to);
         try (Stream<Path> all = Files.list(from)) {
-            List<Path> files = all.sorted().limit(most).toList();
+            List<Path> files = all.sorted().limit(max).toList();
             for (Path file : files) {
                 Files.copy(file, to.resolve(file.getFileName()));
             }

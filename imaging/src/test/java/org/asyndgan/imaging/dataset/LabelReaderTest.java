@@ -33,8 +33,8 @@ class LabelReaderTest {
 
     @Test
     void keepsTheIndicesOfAllFilesIfThePaletteHasColours() {
-        pair("a", TestImages.indexed(2, VOC, 0, 1, 7, 7));
-        pair("b", TestImages.indexed(2, VOC, 0, 0, 7, 7));
+        writeCase("a", TestImages.indexed(2, VOC, 0, 1, 7, 7));
+        writeCase("b", TestImages.indexed(2, VOC, 0, 0, 7, 7));
 
         DatasetSummary.Site site = summary(LabelMapping.NONE);
 
@@ -44,8 +44,8 @@ class LabelReaderTest {
 
     @Test
     void keepsIndicesAlsoIfTheFirstFileHasNoColour() {
-        pair("a", TestImages.indexed(2, new int[] {0, 0, 0xFFFFFF}, 0, 0, 2, 2));
-        pair("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFFFFFF}, 0, 1, 2, 2));
+        writeCase("a", TestImages.indexed(2, new int[] {0, 0, 0xFFFFFF}, 0, 0, 2, 2));
+        writeCase("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFFFFFF}, 0, 1, 2, 2));
 
         assertThat(summary(LabelMapping.NONE).labelValues()).containsExactly(0, 1, 2);
     }
@@ -53,7 +53,7 @@ class LabelReaderTest {
     @Test
     void readsGreyPalettesAsGreyValues() {
         // Index 0 is white, 1 black, as converters from GIF write.
-        pair("a", TestImages.indexed(2, new int[] {0xFFFFFF, 0}, 1, 1, 1, 0));
+        writeCase("a", TestImages.indexed(2, new int[] {0xFFFFFF, 0}, 1, 1, 1, 0));
 
         DatasetSummary.Site site = summary(LabelMapping.NONE);
 
@@ -63,8 +63,8 @@ class LabelReaderTest {
 
     @Test
     void refusesPalettesThatShowAnIndexInTwoColours() {
-        pair("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 0, 0));
-        pair("b", TestImages.indexed(2, new int[] {0, 0x00FF00, 0xFF0000}, 0, 0, 1, 0));
+        writeCase("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 0, 0));
+        writeCase("b", TestImages.indexed(2, new int[] {0, 0x00FF00, 0xFF0000}, 0, 0, 1, 0));
 
         refused("Label " + label("b") + " shows index 1 of its palette as #00ff00, but " + label("a")
                 + " shows it as #ff0000. An index is a class and must mean the same in all files: save the site's labels"
@@ -74,18 +74,18 @@ class LabelReaderTest {
     /** Some tools store only the colours that a file uses; decoders pad the palette. */
     @Test
     void takesTheLongestPaletteIfSomeAreCutShort() {
-        pair("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFF0000, 0xFF0000}, 0, 1, 0, 0));
-        pair("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 2, 0));
+        writeCase("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFF0000, 0xFF0000}, 0, 1, 0, 0));
+        writeCase("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 2, 0));
 
         assertThat(summary(LabelMapping.NONE).labelValues()).containsExactly(0, 1, 2);
     }
 
     @Test
     void numbersTheColoursOfRgbMasksInAscendingOrder() {
-        pair("a", rgb(0, 0xFA3253, 0x3DF53D, 0));
-        pair("b", rgb(0, 0, 0, 0xFFFFFF));
+        writeCase("a", rgb(0, 0xFA3253, 0x3DF53D, 0));
+        writeCase("b", rgb(0, 0, 0, 0xFFFFFF));
         pairOfGrey("c", 255, 0, 0, 0);
-        pair("d", rgb(0, 0, 0, 0));
+        writeCase("d", rgb(0, 0, 0, 0));
 
         assertThat(reader().colours()).containsExactly("#3df53d", "#fa3253", "#ffffff");
         assertThat(values(label("a"))).containsExactly(0, 2, 1, 0);
@@ -97,7 +97,7 @@ class LabelReaderTest {
 
     @Test
     void takesValuesAndNamesFromALabelMapEvenIfTheSiteHasOnlyWhite() {
-        pair("a", rgb(0, 0xFFFFFF, 0, 0));
+        writeCase("a", rgb(0, 0xFFFFFF, 0, 0));
         TestImages.text(
                 root.resolve("labelmap.txt"),
                 "# label:color_rgb:parts:actions",
@@ -110,7 +110,7 @@ class LabelReaderTest {
         assertThat(ColourTable.in(root.resolve("mercy")).orElseThrow().names())
                 .isEqualTo(Map.of("background", 0, "artery", 1, "vein", 2));
 
-        pair("b", rgb(0, 0xFA3253, 0x010203, 0));
+        writeCase("b", rgb(0, 0xFA3253, 0x010203, 0));
         assertThatThrownBy(() -> values(label("b"))).hasMessageContainingAll("#010203", "ADG-215");
     }
 
@@ -125,7 +125,7 @@ class LabelReaderTest {
 
     @Test
     void refusesAnAntiAliasedColourMask() {
-        pair("a", rgb(IntStream.range(0, 64).map(shade -> shade << 18).toArray()));
+        writeCase("a", rgb(IntStream.range(0, 64).map(shade -> shade << 18).toArray()));
 
         assertThatThrownBy(this::reader).hasMessageContainingAll("anti-aliasing", "ADG-215");
     }
@@ -183,7 +183,7 @@ class LabelReaderTest {
     void warnsOfVoidInPalettesAndThinRims(boolean hasPalette, String row, boolean warns) {
         int[] samples =
                 Arrays.stream(row.split(" ")).mapToInt(Integer::parseInt).toArray();
-        pair(
+        writeCase(
                 "a",
                 hasPalette
                         ? TestImages.indexed(6, Arrays.copyOf(VOC, 256), samples)
@@ -302,7 +302,7 @@ class LabelReaderTest {
                                 + " a range, VALUE=ignore, gaps=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
     }
 
-    private void pair(String name, BufferedImage label) {
+    private void writeCase(String name, BufferedImage label) {
         TestImages.grey(image(name), label.getWidth(), new int[label.getWidth() * label.getHeight()]);
         TestImages.write(label(name), label);
     }

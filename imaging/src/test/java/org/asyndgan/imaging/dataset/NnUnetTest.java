@@ -39,7 +39,7 @@ class NnUnetTest {
     @Test
     void testImagesWithLabelsAreTheTestCases() throws IOException {
         Path mercy = dataset("Dataset001_Mercy", "Tr", 5, "\"background\": 0, \"cell\": 1");
-        pair(mercy, "Ts", "t_9");
+        writeCase(mercy, "Ts", "t_9");
 
         SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
 
@@ -153,7 +153,7 @@ class NnUnetTest {
     private Path dataset(String name, String ending, int cases, String labels) throws IOException {
         Path folder = root.resolve(name);
         for (int number = 0; number < cases; number++) {
-            pair(folder, ending, "c_" + number);
+            writeCase(folder, ending, "c_" + number);
         }
         Files.writeString(
                 folder.resolve("dataset.json"),
@@ -164,7 +164,7 @@ class NnUnetTest {
         return folder;
     }
 
-    private static void pair(Path folder, String ending, String name) {
+    private static void writeCase(Path folder, String ending, String name) {
         int[] image = IntStream.range(0, 64)
                 .map(p -> (p * 37 + folder.getFileName().hashCode() + name.hashCode()) & 255)
                 .toArray();

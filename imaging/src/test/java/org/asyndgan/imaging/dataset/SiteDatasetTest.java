@@ -58,11 +58,11 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
-                TrainingSample pair = site.sample(0, seed);
+                TrainingSample example = site.sample(0, seed);
                 for (int p = 0; p < 64; p++) {
                     // Column 5 holds 100, which is 100 / 127.5 - 1.
-                    boolean isColumn5 = Math.abs(pair.image().at(p) - (100 / 127.5 - 1)) < 1e-4;
-                    assertThat(pair.labels().at(p) == 1)
+                    boolean isColumn5 = Math.abs(example.image().at(p) - (100 / 127.5 - 1)) < 1e-4;
+                    assertThat(example.labels().at(p) == 1)
                             .as("seed %d, pixel %d", seed, p)
                             .isEqualTo(isColumn5);
                 }
@@ -113,10 +113,10 @@ class SiteDatasetTest {
 
         @Test
         void testsOnTheFewestWindowsThatCoverAnImage() {
-            List<TrainingSample> pairs = load(PLAIN).testSamples();
+            List<TrainingSample> samples = load(PLAIN).testSamples();
 
             // 12 columns take two windows of 8, at 0 and 4: the first begins with 0, the second with 80.
-            assertThat(pairs).extracting(SiteDatasetTest::firstSample).containsExactly(0L, 80L);
+            assertThat(samples).extracting(SiteDatasetTest::firstSample).containsExactly(0L, 80L);
         }
 
         @Test
@@ -233,8 +233,8 @@ class SiteDatasetTest {
         assertThat(mask.at(5 * 8 + 5)).isEqualTo(1);
     }
 
-    private static long firstSample(TrainingSample pair) {
-        return Math.round((pair.image().at(0) + 1) * 127.5);
+    private static long firstSample(TrainingSample example) {
+        return Math.round((example.image().at(0) + 1) * 127.5);
     }
 
     @Test

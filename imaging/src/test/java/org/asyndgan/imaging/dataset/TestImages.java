@@ -68,8 +68,8 @@ public final class TestImages {
     }
 
     /** A site of 8 x 8 grey cases named 00, 01, …; each image is filled with its number, with one mark. */
-    public static void site(Path folder, int pairs) {
-        for (int i = 0; i < pairs; i++) {
+    public static void site(Path folder, int cases) {
+        for (int i = 0; i < cases; i++) {
             int[] image = new int[64];
             int[] label = new int[64];
             Arrays.fill(image, i);

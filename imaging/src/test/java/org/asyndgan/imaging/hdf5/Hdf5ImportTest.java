@@ -28,7 +28,7 @@ class Hdf5ImportTest {
     private Path folder;
 
     @Nested
-    class IsWholeOrNothing {
+    class IsAtomic {
 
         @Test
         void leavesNothingOfAnImportThatFails() throws IOException {
@@ -202,9 +202,9 @@ class Hdf5ImportTest {
                 hdf.putGroup("weight_maps");
             }
 
-            List<String> said = new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
+            List<String> output = new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
 
-            assertThat(String.join("\n", said))
+            assertThat(String.join("\n", output))
                     .contains("1 slices", folder.resolve("out/ours").toString(), "1 (weight_maps)");
             Raster image = raster("out/ours/images/00000.png");
             assertThat(image.getNumBands()).isEqualTo(3);

@@ -71,7 +71,7 @@ class InspectionTest {
     }
 
     @Nested
-    class TellsAWarningThatMustBeAccepted {
+    class RaisesASeriousWarning {
 
         @Test
         void ofAPatientWhoTrainsAndTestsAtOneSite() throws IOException {

@@ -20,11 +20,11 @@ class DistanceTransformTest {
 
             assertThat(DistanceTransform.squared(marked, height, width, 1, 1))
                     .as("seed %d", seed)
-                    .isEqualTo(byTryingEveryPixel(marked, width));
+                    .isEqualTo(bruteForce(marked, width));
         }
     }
 
-    private static double[] byTryingEveryPixel(boolean[] marked, int width) {
+    private static double[] bruteForce(boolean[] marked, int width) {
         double[] squared = new double[marked.length];
         for (int p = 0; p < marked.length; p++) {
             double best = Double.POSITIVE_INFINITY;

@@ -14,8 +14,8 @@ class FeatureDistanceTest {
 
     @Test
     void kernelDistanceIsNearZeroOnlyForEqualDistributions() {
-        double same = KernelDistance.of(drawn(3, 300, 0), drawn(4, 300, 0));
-        double different = KernelDistance.of(drawn(3, 300, 0), drawn(4, 300, 2));
+        double same = KernelDistance.of(sampled(3, 300, 0), sampled(4, 300, 0));
+        double different = KernelDistance.of(sampled(3, 300, 0), sampled(4, 300, 2));
 
         assertThat(same).isCloseTo(0, within(0.05));
         assertThat(different).isGreaterThan(1);
@@ -38,7 +38,7 @@ class FeatureDistanceTest {
         assertThat(seen).isNotEqualTo(features.of(FloatTensor.zeros(1, 16, 16), LabelMap.of(16, 16, 2, labels)));
     }
 
-    private static List<double[]> drawn(long seed, int count, double centre) {
+    private static List<double[]> sampled(long seed, int count, double centre) {
         SplittableRandom random = new SplittableRandom(seed);
         List<double[]> points = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -103,7 +103,7 @@ class SegmentationScorerTest {
     }
 
     @Test
-    void mergesSeparateComparisons() {
+    void averagesPatientsOfSeveralScorers() {
         SegmentationScorer other = scorer();
         add(Masks.labels(2, "11.."), Masks.labels(2, "11.."));
         other.add("other", Masks.labels(2, "11.."), Masks.labels(2, "..11"), 1, UNIT);

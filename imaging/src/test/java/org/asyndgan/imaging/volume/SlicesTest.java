@@ -38,11 +38,11 @@ class SlicesTest {
     private Path folder;
 
     @Nested
-    class PutsLabelsByPlace {
+    class AlignsLabelsByPosition {
 
         @Test
         void showsAnAxialVolumeFromTheFeetWithTheFrontOnTop() throws IOException {
-            pair(volume(COUNT), volume(COUNT));
+            writeCase(volume(COUNT), volume(COUNT));
 
             ReadCase scan = read();
 
@@ -55,7 +55,7 @@ class SlicesTest {
         @Test
         void reorientsFlippedLabels() throws IOException {
             // x = 2 - i: the label of world x is stored at 2 - x
-            pair(
+            writeCase(
                     volume(COUNT),
                     volume(2, 1, 0, 5, 4, 3, 8, 7, 6, 11, 10, 9).affine(-1, 0, 0, 2, 0, 1, 0, 0, 0, 0, 3, 0));
 
@@ -68,14 +68,14 @@ class SlicesTest {
         void reorientsLabelsWithPermutedAxes() throws IOException {
             // i counts z, j counts x, k counts y: the label at (x, y, z) is stored at z + 2 x + 6 y
             double[] stored = {0, 6, 1, 7, 2, 8, 3, 9, 4, 10, 5, 11};
-            pair(volume(COUNT), new NiftiWriter(2, 3, 2, stored).affine(0, 1, 0, 0, 0, 0, 1, 0, 3, 0, 0, 0));
+            writeCase(volume(COUNT), new NiftiWriter(2, 3, 2, stored).affine(0, 1, 0, 0, 0, 0, 1, 0, 3, 0, 0, 0));
 
             assertThat(read().labels()[1]).containsExactly(11, 10, 9, 8, 7, 6);
         }
 
         @Test
         void readsBothNiftiVersionsAndByteOrders() throws IOException {
-            pair(
+            writeCase(
                     volume(COUNT).version(2, ByteOrder.LITTLE_ENDIAN),
                     volume(COUNT).version(1, ByteOrder.BIG_ENDIAN));
 
@@ -105,7 +105,7 @@ class SlicesTest {
         @Test
         void ignoresTheThicknessOfASingleSlice() throws IOException {
             double[] six = Arrays.copyOf(COUNT, 6);
-            pair(
+            writeCase(
                     new NiftiWriter(3, 2, 1, six),
                     new NiftiWriter(3, 2, 1, six).affine(1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 5, 0));
 
@@ -114,10 +114,10 @@ class SlicesTest {
 
         @Test
         void acceptsATenthOfAVoxelAndNoMore() throws IOException {
-            pair(volume(COUNT), volume(COUNT).affine(1, 0, 0, .099, 0, 1, 0, 0, 0, 0, 3, 0));
+            writeCase(volume(COUNT), volume(COUNT).affine(1, 0, 0, .099, 0, 1, 0, 0, 0, 0, 3, 0));
             assertThat(read().slices()).isEqualTo(2);
 
-            pair(volume(COUNT), volume(COUNT).affine(1, 0, 0, .101, 0, 1, 0, 0, 0, 0, 3, 0));
+            writeCase(volume(COUNT), volume(COUNT).affine(1, 0, 0, .101, 0, 1, 0, 0, 0, 0, 3, 0));
             refuses("differ in position: corresponding voxels are 0.10 mm apart");
         }
 
@@ -125,32 +125,32 @@ class SlicesTest {
         void refusesUnrotatedLabelsOfAnObliqueVolume() throws IOException {
             double c = Math.cos(Math.toRadians(20));
             double s = Math.sin(Math.toRadians(20));
-            pair(volume(COUNT).affine(c, -s, 0, 0, s, c, 0, 0, 0, 0, 3, 0), volume(COUNT));
+            writeCase(volume(COUNT).affine(c, -s, 0, 0, s, c, 0, 0, 0, 0, 3, 0), volume(COUNT));
 
             refuses("differ in direction: they are rotated by 20.00 degrees");
         }
 
         @Test
         void refusesLabelsOfAnotherSpacing() throws IOException {
-            pair(volume(COUNT), volume(COUNT).affine(1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 2.5, 0));
+            writeCase(volume(COUNT), volume(COUNT).affine(1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 2.5, 0));
 
             refuses("differ in spacing: 1.000 x 1.000 x 3.000 and 1.000 x 1.000 x 2.500 mm");
         }
 
         @Test
         void matchesVolumesWithoutAPositionByIndex() throws IOException {
-            pair(volume(COUNT).unplaced(), volume(COUNT).unplaced());
+            writeCase(volume(COUNT).unplaced(), volume(COUNT).unplaced());
 
             assertThat(read().labels()[0]).containsExactly(3, 4, 5, 0, 1, 2);
             assertThat(read().remarks()).singleElement().asString().contains("by voxel index");
 
-            pair(volume(COUNT).unplaced(), new NiftiWriter(2, 3, 2, COUNT).unplaced());
+            writeCase(volume(COUNT).unplaced(), new NiftiWriter(2, 3, 2, COUNT).unplaced());
             refuses("differ in size");
         }
 
         @Test
         void refusesAPositionInOnlyOneFile() throws IOException {
-            pair(volume(COUNT), volume(COUNT).unplaced());
+            writeCase(volume(COUNT), volume(COUNT).unplaced());
 
             refuses("only " + folder.resolve("images/p1.nii") + " has a position");
         }
@@ -167,7 +167,7 @@ class SlicesTest {
         @Test
         void whereverTheirAxisIsStored() throws IOException {
             NiftiWriter volume = new NiftiWriter(2, 3, 3, eighteen).affine(sagittal);
-            pair(volume, volume);
+            writeCase(volume, volume);
 
             ReadCase scan = read();
 
@@ -180,7 +180,7 @@ class SlicesTest {
         void asTheHeaderSaysEvenIfTheSpacingDoesNot() throws IOException {
             NiftiWriter volume =
                     new NiftiWriter(2, 3, 3, eighteen).affine(sagittal).slicesAlong(1);
-            pair(volume, volume);
+            writeCase(volume, volume);
 
             assertThat(read().slices()).isEqualTo(3);
         }
@@ -189,7 +189,7 @@ class SlicesTest {
         void axialByDefault() throws IOException {
             // i counts z
             NiftiWriter volume = new NiftiWriter(2, 3, 3, eighteen).affine(0, 1, 0, 0, 0, 0, 1, 0, 1, 0, 0, 0);
-            pair(volume, volume);
+            writeCase(volume, volume);
 
             assertThat(read().slices()).isEqualTo(2);
         }
@@ -197,7 +197,7 @@ class SlicesTest {
         @Test
         void inTheRequestedPlane() throws IOException {
             NiftiWriter volume = new NiftiWriter(2, 3, 3, eighteen).affine(1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0);
-            pair(volume, volume);
+            writeCase(volume, volume);
 
             ReadCase scan = ReadCase.of(folder, Optional.of(Plane.CORONAL));
 
@@ -224,7 +224,7 @@ class SlicesTest {
         @ParameterizedTest
         @CsvSource({"1024, 8", "1280, 8", "768, 4", "8, 4"})
         void ofLongIntegers(int type, int bytes) throws IOException {
-            pair(volume(COUNT), volume(COUNT).type(type, bytes, (buffer, value) -> {
+            writeCase(volume(COUNT), volume(COUNT).type(type, bytes, (buffer, value) -> {
                 if (bytes == 8) {
                     buffer.putLong(value.longValue());
                 } else {
@@ -240,7 +240,7 @@ class SlicesTest {
             // The quantisation step is 2 / 255: class 1 is stored as 127 and read as 0.99608, class 2 as 255
             double step = 2.0 / 255;
             double[] stored = {0, 127, 255, 0, 0, 0, 0, 0, 0, 0, 0, 0};
-            pair(
+            writeCase(
                     volume(COUNT),
                     volume(stored)
                             .type(2, 1, (buffer, value) -> buffer.put((byte) value.intValue()))
@@ -251,7 +251,7 @@ class SlicesTest {
 
         @Test
         void withAFloatErrorOfAThousandth() throws IOException {
-            pair(volume(COUNT), volume(0, .9995, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+            writeCase(volume(COUNT), volume(0, .9995, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 
             assertThat(read().labels()[0]).containsExactly(0, 0, 0, 0, 1, 0);
         }
@@ -259,7 +259,7 @@ class SlicesTest {
         @ParameterizedTest
         @ValueSource(doubles = {-1, .5, .99, 65536, Double.NaN, Double.POSITIVE_INFINITY})
         void andRefusesInvalidClassValues(double value) throws IOException {
-            pair(volume(COUNT), volume(0, value, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+            writeCase(volume(COUNT), volume(0, value, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 
             refuses("(tolerance 0.001)");
         }
@@ -270,7 +270,7 @@ class SlicesTest {
 
         @Test
         void thatAreCompressedWhateverTheirNameSays() throws IOException {
-            pair(volume(COUNT), volume(COUNT));
+            writeCase(volume(COUNT), volume(COUNT));
             Path file = folder.resolve("images/p1.nii");
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             try (OutputStream to = new GZIPOutputStream(out)) {
@@ -287,7 +287,7 @@ class SlicesTest {
 
         @Test
         void inAnInvalidFormat() throws IOException {
-            pair(volume(COUNT), volume(COUNT));
+            writeCase(volume(COUNT), volume(COUNT));
             Files.write(folder.resolve("images/p1.nii"), new byte[400]);
 
             refuses("Volume " + folder.resolve("images/p1.nii") + " cannot be used: it has no NIfTI header. (ADG-630)");
@@ -295,7 +295,7 @@ class SlicesTest {
 
         @Test
         void thatIsTruncated() throws IOException {
-            pair(volume(COUNT), volume(COUNT));
+            writeCase(volume(COUNT), volume(COUNT));
             Path file = folder.resolve("images/p1.nii");
             byte[] whole = Files.readAllBytes(file);
             Files.write(file, Arrays.copyOf(whole, whole.length - 1));
@@ -306,7 +306,7 @@ class SlicesTest {
         /** Corrupts the gzip checksum; the content itself still decompresses. */
         @Test
         void withAWrongChecksum() throws IOException {
-            pair(volume(COUNT), volume(COUNT));
+            writeCase(volume(COUNT), volume(COUNT));
             Path file = folder.resolve("images/p1.nii");
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             try (OutputStream to = new GZIPOutputStream(out)) {
@@ -322,17 +322,17 @@ class SlicesTest {
         /** A NaN slope means no scaling; a valid slope requires a valid intercept. */
         @Test
         void withASlopeButNoIntercept() throws IOException {
-            pair(volume(COUNT).scaled(Double.NaN, 3), volume(COUNT));
+            writeCase(volume(COUNT).scaled(Double.NaN, 3), volume(COUNT));
             assertThat(read().images()[0]).containsExactly(5, 4, 3, 2, 1, 0);
 
-            pair(volume(COUNT), volume(COUNT).scaled(2, Double.NaN));
+            writeCase(volume(COUNT), volume(COUNT).scaled(2, Double.NaN));
             refuses("Volume " + folder.resolve("labels/p1.nii")
                     + " cannot be used: it has an invalid rescale slope or intercept: 2.0 and NaN. (ADG-630)");
         }
 
         @Test
         void ofColours() throws IOException {
-            pair(volume(COUNT).type(128, 3, (buffer, value) -> buffer.put(new byte[3])), volume(COUNT));
+            writeCase(volume(COUNT).type(128, 3, (buffer, value) -> buffer.put(new byte[3])), volume(COUNT));
 
             refuses("Volume " + folder.resolve("images/p1.nii")
                     + " cannot be used: its voxels are colours (type 128); save one value per voxel. (ADG-630)");
@@ -370,11 +370,11 @@ class SlicesTest {
     void padsLabelsThatAreCroppedToABox(Plane plane) throws IOException {
         double[] whole = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 7, 8};
         double[] cubic = {1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0};
-        pair(volume(COUNT).affine(cubic), volume(whole).affine(cubic));
+        writeCase(volume(COUNT).affine(cubic), volume(whole).affine(cubic));
         int[][] expected = ReadCase.of(folder, Optional.of(plane)).labels();
 
         // The box holds the voxels (2, 1, 1) and (1, 1, 1) along its second axis.
-        pair(volume(COUNT).affine(cubic), new NiftiWriter(1, 2, 1, 8, 7).affine(0, -1, 0, 2, 1, 0, 0, 1, 0, 0, 1, 1));
+        writeCase(volume(COUNT).affine(cubic), new NiftiWriter(1, 2, 1, 8, 7).affine(0, -1, 0, 2, 1, 0, 0, 1, 0, 0, 1, 1));
 
         assertThat(ReadCase.of(folder, Optional.of(plane)).labels()).isDeepEqualTo(expected);
     }
@@ -382,17 +382,17 @@ class SlicesTest {
     @Test
     void acceptsALargerBoxOnlyIfTheOutsideIsEmpty() throws IOException {
         double[] affine = {1, 0, 0, -1, 0, 1, 0, 0, 0, 0, 3, 0};
-        pair(volume(COUNT), new NiftiWriter(5, 1, 1, 0, 1, 2, 3, 0).affine(affine));
+        writeCase(volume(COUNT), new NiftiWriter(5, 1, 1, 0, 1, 2, 3, 0).affine(affine));
         assertThat(read().labels()[0]).containsExactly(0, 0, 0, 3, 2, 1);
 
-        pair(volume(COUNT), new NiftiWriter(5, 1, 1, 4, 1, 2, 3, 0).affine(affine));
+        writeCase(volume(COUNT), new NiftiWriter(5, 1, 1, 4, 1, 2, 3, 0).affine(affine));
         refuses("outside");
     }
 
     @ParameterizedTest
     @CsvSource({"0.5, 0.50 mm apart", "40, do not overlap"})
     void refusesABoxOffTheGrid(double x, String message) throws IOException {
-        pair(volume(COUNT), new NiftiWriter(2, 1, 1, 1, 1).affine(1, 0, 0, x, 0, 1, 0, 0, 0, 0, 3, 0));
+        writeCase(volume(COUNT), new NiftiWriter(2, 1, 1, 1, 1).affine(1, 0, 0, x, 0, 1, 0, 0, 0, 0, 3, 0));
 
         refuses(message);
     }
@@ -502,7 +502,7 @@ class SlicesTest {
 
     @Test
     void reportsThatQformAndSformDiffer() throws IOException {
-        pair(volume(COUNT), volume(COUNT));
+        writeCase(volume(COUNT), volume(COUNT));
         Path file = folder.resolve("images/p1.nii");
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
         // A qform without a turn, 1 x 1 x 3 mm, 5 mm to the right of the sform
@@ -523,7 +523,7 @@ class SlicesTest {
         return new NiftiWriter(3, 2, 2, values);
     }
 
-    private void pair(NiftiWriter image, NiftiWriter label) throws IOException {
+    private void writeCase(NiftiWriter image, NiftiWriter label) throws IOException {
         image.write(folder.resolve("images/p1.nii"));
         label.write(folder.resolve("labels/p1.nii"));
     }

@@ -120,38 +120,38 @@ class RunViewTest {
     }
 
     @Nested
-    class TellsWhereASiteStands {
+    class ShowsASite {
 
         private String state(Instant now) {
             return view.summary(now).sites().get(0).state();
         }
 
-        private void tell(long step, FoldRecord.Status status, Instant at) {
+        private void publish(long step, FoldRecord.Status status, Instant at) {
             view.record(changed(step, status), at);
         }
 
         @Test
         void byTheJournalEvenIfItsOwnEventsStillCome() {
-            tell(0, FoldRecord.Status.JOINED, START);
-            tell(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
+            publish(0, FoldRecord.Status.JOINED, START);
+            publish(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
             view.event(new RunEvent("site/mercy", START.plusSeconds(61), "started", 0, Map.of(), Map.of()));
 
             assertThat(state(START.plusSeconds(61))).isEqualTo("left");
 
-            tell(2, FoldRecord.Status.JOINED, START.plusSeconds(62));
+            publish(2, FoldRecord.Status.JOINED, START.plusSeconds(62));
             view.record(record(1, List.of(fold(0, 1)), List.of()), START.plusSeconds(63));
             assertThat(state(START.plusSeconds(63))).isEqualTo("active");
         }
 
         @Test
         void thatIsLeftOutOfTheDataSet() {
-            tell(1, FoldRecord.Status.QUARANTINED, START);
+            publish(1, FoldRecord.Status.QUARANTINED, START);
             assertThat(view.summary(START).alerts())
                     .singleElement()
                     .asString()
                     .contains("mercy", "copy alarm", "left out");
 
-            tell(1, FoldRecord.Status.WITHDRAWN, START);
+            publish(1, FoldRecord.Status.WITHDRAWN, START);
             assertThat(view.summary(START).alerts())
                     .singleElement()
                     .asString()
@@ -161,7 +161,7 @@ class RunViewTest {
         @Test
         void thatTheRunWaitsFor() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
-            tell(1, FoldRecord.Status.ABSENT, START);
+            publish(1, FoldRecord.Status.ABSENT, START);
             ofGenerator("stalled", Map.of("reason", "ADG-309"));
 
             assertThat(view.summary(START).state()).isEqualTo("waiting for sites");
@@ -184,7 +184,7 @@ class RunViewTest {
 
             ofGenerator("participation", Map.of("site", "mercy", "state", "joined", "reason", ""));
             ofGenerator("unstalled", Map.of());
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             assertThat(state(START)).isEqualTo("active");
             assertThat(view.summary(START).alerts()).isEmpty();
         }
@@ -217,10 +217,10 @@ class RunViewTest {
         @Test
         void byItsStatusInTheJournalUntilItJoinsAgain() {
             for (FoldRecord.Status status : FoldRecord.Status.values()) {
-                tell(1, status, START);
+                publish(1, status, START);
                 assertThat(state(START))
                         .isEqualToIgnoringCase(status == FoldRecord.Status.JOINED ? "active" : status.name());
-                tell(2, FoldRecord.Status.JOINED, START);
+                publish(2, FoldRecord.Status.JOINED, START);
                 assertThat(view.summary(START).alerts()).isEmpty();
             }
         }
@@ -231,8 +231,8 @@ class RunViewTest {
 
         @Test
         void asSuspendedWithWhatToDo() {
-            tell(0, FoldRecord.Status.JOINED, START);
-            tell(1, FoldRecord.Status.SUSPENDED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
+            publish(1, FoldRecord.Status.SUSPENDED, START);
 
             assertThat(state(START)).isEqualTo("suspended");
             assertThat(view.summary(START).alerts())
@@ -241,7 +241,7 @@ class RunViewTest {
 
         @Test
         void asWithoutAnswerAfterTwoMinutes() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
 
             assertThat(state(START.plusSeconds(119))).isEqualTo("active");
@@ -250,7 +250,7 @@ class RunViewTest {
 
         @Test
         void asResponsiveIfItsAnswersAreRejected() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(refused(7), START.plusSeconds(100));
 
             assertThat(state(START.plusSeconds(200))).isEqualTo("active");
@@ -258,7 +258,7 @@ class RunViewTest {
 
         @Test
         void asWithoutAnswerIfABatchIsAbandoned() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(refused(-1), START.plusSeconds(100));
 
             assertThat(state(START.plusSeconds(200))).isEqualTo("no answer");
@@ -266,7 +266,7 @@ class RunViewTest {
 
         @Test
         void asFinishedOnceTheRunIs() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(finished(MERCY), START);
 
             assertThat(state(START.plusSeconds(500))).isEqualTo("finished");
@@ -274,7 +274,7 @@ class RunViewTest {
 
         @Test
         void asNotFinishedIfItStoppedAnsweringLongBeforeTheEnd() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(finished(new SiteId("st-mary")), START.plusSeconds(28 * 60));
 
             assertThat(view.summary(START.plusSeconds(9000)).sites())

@@ -27,12 +27,12 @@ class MemoryTest {
         // with their gradients 2 · 80; all weights, and once more turned.
         var settings = DiscriminatorKind.PATCH.architecture(0, 1, 1, 1);
 
-        MemoryEstimate need = settings.memory(1, 8, 8);
+        MemoryEstimate estimate = settings.memory(1, 8, 8);
 
-        assertThat(need.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
+        assertThat(estimate.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
         // With AVX-512, oneDNN has its own x, ∂L/∂x and y, padded to 16 channels: 40 + 18 + 10 and 16 + 9 + 4 pixels.
         int blocked = NativeLibrary.build().equals("onednn-avx512") ? 16 * (2 * 68 + 29) : 0;
-        assertThat(need.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
+        assertThat(estimate.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
     }
 
     @Test

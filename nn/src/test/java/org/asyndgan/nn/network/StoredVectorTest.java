@@ -29,7 +29,7 @@ class StoredVectorTest {
     @Test
     void isUnchangedByTraining() {
         float[] before = parameters.values();
-        FloatTensor drawn = network.forward(masks(), 5);
+        FloatTensor output = network.forward(masks(), 5);
         StoredVector stored = parameters.stored();
         learn();
 
@@ -39,7 +39,7 @@ class StoredVectorTest {
         parameters.assign(stored);
 
         assertThat(parameters.values()).isEqualTo(before);
-        assertThat(network.forward(masks(), 5)).isEqualTo(drawn);
+        assertThat(network.forward(masks(), 5)).isEqualTo(output);
     }
 
     private void learn() {

@@ -33,8 +33,8 @@ public final class TrainingRun {
             var adamOfD = new Adam(d.parameters(), AdamSettings.GAN);
             var adamOfU = new Adam(u.parameters(), AdamSettings.SUPERVISED);
             for (int step = 0; step < STEPS; step++) {
-                FloatTensor masks = draw(2L * step, 1 + step % 3);
-                FloatTensor real = draw(2L * step + 1, 1 + step % 3);
+                FloatTensor masks = randomTensor(2L * step, 1 + step % 3);
+                FloatTensor real = randomTensor(2L * step + 1, 1 + step % 3);
                 long[] seeds = new long[masks.dim(0)];
                 Arrays.setAll(seeds, i -> 31L * i + 7);
                 FloatTensor images = g.forward(masks, seeds);
@@ -56,8 +56,8 @@ public final class TrainingRun {
         }
     }
 
-    private static void learn(Network d, FloatTensor pairs, boolean real) {
-        d.accumulateGradients(AdversarialLoss.CROSS_ENTROPY.gradient(d.forward(pairs), real));
+    private static void learn(Network d, FloatTensor samples, boolean real) {
+        d.accumulateGradients(AdversarialLoss.CROSS_ENTROPY.gradient(d.forward(samples), real));
     }
 
     private static void segment(Network u, FloatTensor images, FloatTensor masks) {
@@ -73,7 +73,7 @@ public final class TrainingRun {
         network.parameters().zeroGradients();
     }
 
-    private static FloatTensor draw(long stream, int rows) {
+    private static FloatTensor randomTensor(long stream, int rows) {
         var random = new CounterRandom(9, stream);
         float[] values = new float[rows * 32 * 32];
         for (int i = 0; i < values.length; i++) {

@@ -325,15 +325,15 @@ class SegmenterTaskTest implements SampleInbox {
                         MaskComparison.NONE));
     }
 
-    private Path writeSite(String name, int pairs) throws IOException {
+    private Path writeSite(String name, int samples) throws IOException {
         Path site = folder.resolve("data").resolve(name);
-        for (int pair = 0; pair < pairs; pair++) {
+        for (int example = 0; example < samples; example++) {
             BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             for (int x = 0; x < SIDE; x++) {
-                picture.getRaster().setSample(x, pair, 0, 255);
+                picture.getRaster().setSample(x, example, 0, 255);
             }
             for (String kind : List.of("images", "labels")) {
-                Path file = Files.createDirectories(site.resolve(kind)).resolve(pair + ".png");
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(example + ".png");
                 ImageIO.write(picture, "png", file.toFile());
             }
         }

@@ -44,8 +44,8 @@ class OtherLanguageIT {
         var decoded = run(List.of("node", "decode.js", SharedStack.registry().url(), value));
 
         var json = new ObjectMapper();
-        assertThat(decoded.status).as(decoded.said).isZero();
-        assertThat(json.readTree(decoded.said))
+        assertThat(decoded.status).as(decoded.printed).isZero();
+        assertThat(json.readTree(decoded.printed))
                 .isEqualTo(json.readTree(
                         "{\"id\":\"m-1\",\"labels\":{\"size\":64,\"classes\":2,\"data\":{\"type\":\"Buffer\",\"data\":"
                                 + Arrays.toString(labels)
@@ -87,5 +87,5 @@ class OtherLanguageIT {
         return new Ended(process.exitValue(), Files.readString(output));
     }
 
-    private record Ended(int status, String said) {}
+    private record Ended(int status, String printed) {}
 }

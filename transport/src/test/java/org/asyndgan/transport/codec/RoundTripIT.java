@@ -84,32 +84,32 @@ class RoundTripIT {
 
     @Property(tries = 20)
     void runs(@ForAll("counts") long seed, @ForAll boolean finished) {
-        assertSound(Topics.runs("f"), new RunStatus(topics.run().with("seed", seed), finished));
+        assertRoundTrips(Topics.runs("f"), new RunStatus(topics.run().with("seed", seed), finished));
     }
 
     @Property(tries = 100)
     void manifests(@ForAll("manifests") SiteManifest manifest) {
-        assertSound(topics.sites(MERCY), manifest);
+        assertRoundTrips(topics.sites(MERCY), manifest);
     }
 
     @Property(tries = 100)
     void masks(@ForAll("labels") LabelMap labels, @ForAll("ids") String id) {
         SharedMask mask = new SharedMask(MERCY, id, labels);
 
-        assertSound(topics.masks(MERCY), mask);
-        assertSound(
+        assertRoundTrips(topics.masks(MERCY), mask);
+        assertRoundTrips(
                 topics.masks(MERCY),
                 new SharedMask(MERCY, id, labels, mask.patch(), Optional.of(new SlicePosition(-9, 4, 2.5))));
     }
 
     @Property(tries = 10)
     void samplesOfARunWithBodyMasksHaveNoBodyClass(@ForAll("samples") SyntheticSample sample) {
-        assertSound(new Topics("f", topics.run().with("image.body", true)).samples(), sample);
+        assertRoundTrips(new Topics("f", topics.run().with("image.body", true)).samples(), sample);
     }
 
     @Property(tries = 100)
     void batches(@ForAll("batches") SyntheticBatch message) {
-        assertSound(topics.synthetic(MERCY), message);
+        assertRoundTrips(topics.synthetic(MERCY), message);
     }
 
     @Property(tries = 100)
@@ -129,22 +129,22 @@ class RoundTripIT {
             assertThat(sent(topics.gradients(MERCY), new PositionedAnswer(sent, number)))
                     .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(EightBitGradient.rounded(sent), number)));
         }
-        assertSound(topics.gradients(MERCY), new PositionedAnswer(SiteRefusal.ofAll(MERCY, "€".repeat(500)), number));
+        assertRoundTrips(topics.gradients(MERCY), new PositionedAnswer(SiteRefusal.ofAll(MERCY, "€".repeat(500)), number));
     }
 
     @Property(tries = 100)
     void foldRecords(@ForAll("foldRecords") FoldRecord record) {
-        assertSound(topics.journal(), record);
+        assertRoundTrips(topics.journal(), record);
     }
 
     @Property(tries = 100)
     void samples(@ForAll("samples") SyntheticSample sample) {
-        assertSound(topics.samples(), sample);
+        assertRoundTrips(topics.samples(), sample);
     }
 
     @Property(tries = 100)
     void previews(@ForAll("previews") Preview preview) {
-        assertSound(topics.previews(), preview);
+        assertRoundTrips(topics.previews(), preview);
     }
 
     @Property(tries = 100)
@@ -157,8 +157,8 @@ class RoundTripIT {
                 Map.of(word, value, "images", 3.0),
                 Map.of("reason", word));
 
-        assertSound(topics.events(), event);
-        assertSound(topics.events(MERCY), event);
+        assertRoundTrips(topics.events(), event);
+        assertRoundTrips(topics.events(MERCY), event);
     }
 
     @Property(tries = 100)
@@ -169,10 +169,10 @@ class RoundTripIT {
                 number % 3 == 0 ? Optional.of(MERCY) : Optional.empty(),
                 new Rejection(Rejection.Kind.FAULTY, "has " + word));
 
-        assertSound(topics.dead(), letter);
+        assertRoundTrips(topics.dead(), letter);
     }
 
-    private <T> void assertSound(Topic<T> topic, T value) {
+    private <T> void assertRoundTrips(Topic<T> topic, T value) {
         assertThat(sent(topic, value)).isEqualTo(new Decoded.Valid<>(value));
     }
 

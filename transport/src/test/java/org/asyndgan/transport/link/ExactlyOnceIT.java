@@ -80,11 +80,11 @@ class ExactlyOnceIT {
 
     @Test
     void aRecordLargerThanTheRunFileAllowsLeavesNothing() {
-        SyntheticBatch sound = batch(MERCY, 0);
+        SyntheticBatch valid = batch(MERCY, 0);
         FloatTensor huge = FloatTensor.zeros(1, 1, 1024, 1024);
-        var batches = List.of(sound, new SyntheticBatch(sound.id(), sound.generatedBy(), sound.masks(), huge));
+        var batches = List.of(valid, new SyntheticBatch(valid.id(), valid.generatedBy(), valid.masks(), huge));
         var answer = new SiteGradient(
-                sound.id(), sound.generatedBy(), huge, gradient(MERCY, 0).report());
+                valid.id(), valid.generatedBy(), huge, gradient(MERCY, 0).report());
         GeneratorLink generator = run.generator();
         SiteLink site = run.site(MERCY);
 

@@ -149,11 +149,11 @@ class LoopsIT {
     }
 
     private void startSite(SiteId site) {
-        List<TrainingSample> pairs = IntStream.range(0, 2)
+        List<TrainingSample> samples = IntStream.range(0, 2)
                 .mapToObj(i -> new TrainingSample(
                         stripes(1, 1, SIZE, SIZE), mask(site, "m", i).labels()))
                 .toList();
-        LocalSite local = run.open(LocalSite.of(SETTINGS, SiteDataset.of(site.slug(), SETTINGS.dataset(), pairs)));
+        LocalSite local = run.open(LocalSite.of(SETTINGS, SiteDataset.of(site.slug(), SETTINGS.dataset(), samples)));
         String session = UUID.randomUUID().toString();
         sites.put(
                 site,

@@ -135,8 +135,8 @@ final class TestRun implements AutoCloseable {
         return all;
     }
 
-    DeadLetters deadLetters(int most) {
-        return DeadLetters.latest(link, Optional.empty(), most);
+    DeadLetters deadLetters(int max) {
+        return DeadLetters.latest(link, Optional.empty(), max);
     }
 
     List<DeadLetter> deadLetters() {

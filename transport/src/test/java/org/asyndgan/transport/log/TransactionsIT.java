@@ -25,7 +25,7 @@ class TransactionsIT {
         var broker = new BrokerSettings(
                 shared.bootstrapServers(),
                 shared.timeout(),
-                Map.of("interceptor.classes", WhatTheWriterDoes.class.getName()));
+                Map.of("interceptor.classes", WriterProbe.class.getName()));
         try (Admin admin = shared.admin("test");
                 var transactions = new Transactions(broker, "writer", 1, List.of())) {
             admin.createTopics(List.of(new NewTopic("answers", 1, (short) 1)))
@@ -35,7 +35,7 @@ class TransactionsIT {
             transactions.commit(answer(), () -> {});
         }
 
-        assertThat(WhatTheWriterDoes.SEEN)
+        assertThat(WriterProbe.SEEN)
                 .hasSize(2)
                 .allSatisfy(methods -> assertThat(methods).contains("commit").doesNotContain("commitTransaction"));
     }
@@ -45,7 +45,7 @@ class TransactionsIT {
     }
 
     /** Records where the writing thread waits while an acknowledgement is pending. */
-    public static final class WhatTheWriterDoes implements ProducerInterceptor<String, byte[]> {
+    public static final class WriterProbe implements ProducerInterceptor<String, byte[]> {
 
         private static final Queue<List<String>> SEEN = new ConcurrentLinkedQueue<>();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Expired log records and failing snapshots. */
-class ForgettingSimulation {
+class RetentionSimulation {
 
     private static final long STEPS = 25;
     private static final SiteId MERCY = new SiteId("mercy");
@@ -55,7 +55,7 @@ class ForgettingSimulation {
     void aGeneratorThatWasStoppedForLongerThanTheRetentionContinuesAndLosesNoStep(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode));
         simulated.loop().snapshot();
-        simulated.turnAWhile(() -> {});
+        simulated.pollAWhile(() -> {});
         simulated.siteIds().forEach(site -> expire(simulated.log.of(site).answers));
 
         simulated.startGenerator();
@@ -70,7 +70,7 @@ class ForgettingSimulation {
     void aSiteThatWasOfflineForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode).with("steps", 200));
         simulated.kill(MERCY);
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         expire(simulated.log.of(MERCY).batches);
         expire(simulated.log.of(MERCY).answers);
         int before = simulated.folded().size();
@@ -151,7 +151,7 @@ class ForgettingSimulation {
         expire(simulated.log.journal());
 
         simulated.startGenerator();
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
 
         assertThat(simulated.generator().version()).isEqualTo(new GeneratorVersion(1, 13));
         assertThat(simulated.log.journal().all()).isEmpty();

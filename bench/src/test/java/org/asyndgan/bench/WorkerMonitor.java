@@ -18,7 +18,7 @@ import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.transport.link.RunTail;
 
 /** Observes the workers from outside, through events, logs and HTTP. */
-final class Attendance implements AutoCloseable {
+final class WorkerMonitor implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -27,7 +27,7 @@ final class Attendance implements AutoCloseable {
     private final RunTail<RunEvent> events;
     private long step;
 
-    Attendance(ManagedWorkers workers, RunFolder folder) {
+    WorkerMonitor(ManagedWorkers workers, RunFolder folder) {
         this.workers = workers;
         this.folder = folder;
         this.events = workers.events();
@@ -48,12 +48,12 @@ final class Attendance implements AutoCloseable {
                     .as("the test timed out waiting for %s at step %d", what, step)
                     .isFalse();
             workers.requireHealthy();
-            look();
+            readEvents();
         }
     }
 
     /** Reads new events. */
-    void look() {
+    void readEvents() {
         events.poll().stream().filter(event -> event.type().equals("stepped")).forEach(event -> step = event.step());
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker and registry stop during a run and restart on the same address. */
 @Tag("long")
-class KafkaAwayIT {
+class KafkaOutageIT {
 
     private static final long STEPS = 100;
     private static final List<String> ROLES = List.of(ManagedWorkers.GENERATOR, "site-east", "site-west");
@@ -30,26 +30,26 @@ class KafkaAwayIT {
                 root, "away", FoldMode.SYNC, STEPS, Map.of("asyndgan.link.kafka.delivery.timeout.ms", "16000"));
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
-                Attendance attendance = new Attendance(workers, run.folder())) {
+                WorkerMonitor monitor = new WorkerMonitor(workers, run.folder())) {
             ROLES.forEach(workers::start);
-            attendance.untilStep(5);
+            monitor.untilStep(5);
 
             stack.broker().stop();
             stack.registry().stop();
             workers.kill("site-west");
             workers.start("site-west");
-            attendance.until("a worker that waits at its start", () -> attendance.count("site-west", "Waits ") > 0);
-            untilEachSays(attendance, "Unreachable endpoint=broker");
-            untilEachSays(attendance, "Unreachable endpoint=registry");
-            assertThat(attendance.get(ManagedWorkers.GENERATOR, "/health"))
+            monitor.until("a worker that waits at its start", () -> monitor.count("site-west", "Waits ") > 0);
+            untilEachLogs(monitor, "Unreachable endpoint=broker");
+            untilEachLogs(monitor, "Unreachable endpoint=registry");
+            assertThat(monitor.get(ManagedWorkers.GENERATOR, "/health"))
                     .startsWith("503 ")
                     .contains("(ADG-101)");
             stack.broker().start();
             stack.registry().start();
-            attendance.until("the end", () -> ROLES.stream().noneMatch(workers::isAlive));
+            monitor.until("the end", () -> ROLES.stream().noneMatch(workers::isAlive));
 
             workers.requireHealthy();
-            assertThat(ROLES).allMatch(role -> attendance.count(role, "Unreachable endpoint=broker") == 1);
+            assertThat(ROLES).allMatch(role -> monitor.count(role, "Unreachable endpoint=broker") == 1);
             try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
                 RunAudit audit = RunAudit.of(run.settings(), log);
                 assertThat(audit.folds()).isEqualTo(2 * STEPS);
@@ -60,7 +60,7 @@ class KafkaAwayIT {
         }
     }
 
-    private static void untilEachSays(Attendance attendance, String what) {
-        attendance.until(what, () -> ROLES.stream().allMatch(role -> attendance.count(role, what) > 0));
+    private static void untilEachLogs(WorkerMonitor monitor, String what) {
+        monitor.until(what, () -> ROLES.stream().allMatch(role -> monitor.count(role, what) > 0));
     }
 }

@@ -8,7 +8,7 @@ import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.Test;
 
 /** The weights and moments in a snapshot are enough to resume training bit for bit. */
-class GoingOnTest {
+class ResumeTrainingTest {
 
     private static final int STEPS = 6;
 
@@ -44,14 +44,14 @@ class GoingOnTest {
 
     private static void train(Network network, Adam adam, int from, int to) {
         for (int step = from; step < to; step++) {
-            FloatTensor images = network.forward(draw(step), 31L * step, 7);
+            FloatTensor images = network.forward(randomTensor(step), 31L * step, 7);
             network.parameters().zeroGradients();
             network.accumulateGradients(images.times(0.01));
             adam.step(1e-3);
         }
     }
 
-    private static FloatTensor draw(int step) {
+    private static FloatTensor randomTensor(int step) {
         var random = new CounterRandom(4, step);
         float[] values = new float[2 * 2 * 16 * 16];
         for (int i = 0; i < values.length; i++) {

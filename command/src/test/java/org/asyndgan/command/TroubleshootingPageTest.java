@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-class TroublesPageTest {
+class TroubleshootingPageTest {
 
     @Test
     void hasExactlyOneSectionPerErrorCode() throws IOException {
