@@ -33,7 +33,7 @@ import org.asyndgan.imaging.image.Unlabelled;
  * <p>Thresholds are calibrated on r, the correlation that one in ten real images reaches with its nearest neighbour
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2, and at least 0.8 (0.9 for a
  * sparse view). An honest generator often reaches r, but it uses all masks equally often, so many for one mask indicate
- * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md for measurements and limitations.
+ * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md and docs/attacks.md for its limits.
  *
  * <p>RGB images are compared in grey. Other channels are compared and calibrated one by one, because their mean would
  * dilute a copied channel. Nearly empty real images and channels, such as a missing modality, are left out.
