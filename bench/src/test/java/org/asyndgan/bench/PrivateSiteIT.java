@@ -56,8 +56,9 @@ class PrivateSiteIT {
         // The unused steps of the reserved block of 16 stay charged.
         Path ledger = run.runs().resolve("ledgers/east");
         LedgerState ledgerFile = LedgerState.read(ledger);
-        long charged =
-                ledgerFile.charges().stream().mapToLong(LedgerState.Charge::steps).sum();
+        long charged = ledgerFile.charges().stream()
+                .mapToLong(LedgerState.Charge::steps)
+                .sum();
         assertThat(charged - ledgerFile.unnamed()).isEqualTo(STEPS);
         assertThat(ledgerFile.unnamed()).isLessThanOrEqualTo(16);
         StringWriter out = new StringWriter();

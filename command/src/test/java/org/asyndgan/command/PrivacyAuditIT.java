@@ -98,7 +98,10 @@ class PrivacyAuditIT {
         StringBuilder manifest = new StringBuilder("file,site,split\n");
         for (String site : new String[] {"mercy", "north"}) {
             for (int sample = 0; sample < 6; sample++) {
-                manifest.append(sample).append(".png,").append(site).append(sample < 6 - samples ? ",train\n" : ",test\n");
+                manifest.append(sample)
+                        .append(".png,")
+                        .append(site)
+                        .append(sample < 6 - samples ? ",train\n" : ",test\n");
             }
         }
         Files.writeString(data.resolve("manifest.csv"), manifest);

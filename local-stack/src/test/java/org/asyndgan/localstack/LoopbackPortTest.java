@@ -9,6 +9,7 @@ class LoopbackPortTest {
 
     @Test
     void givesNoPortTwiceAlthoughNobodyListensYet() {
-        assertThat(IntStream.range(0, 1_000).map(attempt -> LoopbackPort.free())).doesNotHaveDuplicates();
+        assertThat(IntStream.range(0, 1_000).map(attempt -> LoopbackPort.free()))
+                .doesNotHaveDuplicates();
     }
 }

@@ -220,7 +220,8 @@ class PrivacyAuditTest {
             for (int i = 0; i < image.length; i++) {
                 image[i] = random.nextInt(256) / 127.5f - 1;
             }
-            samples.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
+            samples.add(
+                    new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
         return samples;
     }

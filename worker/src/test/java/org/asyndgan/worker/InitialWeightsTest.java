@@ -73,7 +73,8 @@ class InitialWeightsTest {
 
                 assertThat(startingWeights.parameters().values())
                         .isEqualTo(trained.parameters().values());
-                assertThat(messages).contains(Long.toHexString(trained.parameters().checksum()));
+                assertThat(messages)
+                        .contains(Long.toHexString(trained.parameters().checksum()));
             }
         }
     }

@@ -70,8 +70,10 @@ class SampleAugmentationTest {
 
         TrainingSample first = SampleAugmentation.STRONG.of(example, new SplittableRandom(5));
 
-        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(5))).isEqualTo(first);
-        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(6))).isNotEqualTo(first);
+        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(5)))
+                .isEqualTo(first);
+        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(6)))
+                .isNotEqualTo(first);
         assertThat(SampleAugmentation.NONE.of(example, new SplittableRandom(5))).isSameAs(example);
     }
 
@@ -158,7 +160,8 @@ class SampleAugmentationTest {
     @ParameterizedTest
     @CsvSource({"1, 7, 0", "2, 7, 1", "4, 1, 1", "4, 2, 2", "4, 7, 3"})
     void dropsWholeChannelsButNeverAll(int channels, int magnitude, int mostDropped) {
-        var sample = new TrainingSample(FloatTensor.zeros(channels, SIDE, SIDE), example().labels());
+        var sample = new TrainingSample(
+                FloatTensor.zeros(channels, SIDE, SIDE), example().labels());
         SampleAugmentation augmentation = SampleAugmentation.parse("drop-channel=" + magnitude + "@1");
         SplittableRandom random = new SplittableRandom(1);
         long max = 0;

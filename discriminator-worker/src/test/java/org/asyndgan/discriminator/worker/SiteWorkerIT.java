@@ -472,7 +472,9 @@ class SiteWorkerIT {
         site.stop();
 
         LedgerState ledgerFile = LedgerState.read(ledger.getParent());
-        assertThat(ledgerFile.charges().stream().mapToLong(LedgerState.Charge::steps).sum())
+        assertThat(ledgerFile.charges().stream()
+                        .mapToLong(LedgerState.Charge::steps)
+                        .sum())
                 .isEqualTo(answers(run).size())
                 .isBetween(74L, 75L);
         assertThat(ledgerFile.epsilon(1e-5)).isBetween(2.95, 3.0);

@@ -374,7 +374,9 @@ class SlicesTest {
         int[][] expected = ReadCase.of(folder, Optional.of(plane)).labels();
 
         // The box holds the voxels (2, 1, 1) and (1, 1, 1) along its second axis.
-        writeCase(volume(COUNT).affine(cubic), new NiftiWriter(1, 2, 1, 8, 7).affine(0, -1, 0, 2, 1, 0, 0, 1, 0, 0, 1, 1));
+        writeCase(
+                volume(COUNT).affine(cubic),
+                new NiftiWriter(1, 2, 1, 8, 7).affine(0, -1, 0, 2, 1, 0, 0, 1, 0, 0, 1, 1));
 
         assertThat(ReadCase.of(folder, Optional.of(plane)).labels()).isDeepEqualTo(expected);
     }

@@ -22,7 +22,8 @@ class GradientBytesTest {
     private static final SiteId MERCY = new SiteId("mercy");
 
     @Property
-    void errorIsBelowOneQuantisationStep(@ForAll @Size(24) List<@FloatRange(min = -3e30f, max = 3e30f) Float> elements) {
+    void errorIsBelowOneQuantisationStep(
+            @ForAll @Size(24) List<@FloatRange(min = -3e30f, max = 3e30f) Float> elements) {
         FloatTensor gradient = tensor(elements, 2, 3, 2, 2);
 
         TensorField written = encode(gradient, batch(7));

@@ -129,7 +129,8 @@ class RoundTripIT {
             assertThat(sent(topics.gradients(MERCY), new PositionedAnswer(sent, number)))
                     .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(EightBitGradient.rounded(sent), number)));
         }
-        assertRoundTrips(topics.gradients(MERCY), new PositionedAnswer(SiteRefusal.ofAll(MERCY, "€".repeat(500)), number));
+        assertRoundTrips(
+                topics.gradients(MERCY), new PositionedAnswer(SiteRefusal.ofAll(MERCY, "€".repeat(500)), number));
     }
 
     @Property(tries = 100)
