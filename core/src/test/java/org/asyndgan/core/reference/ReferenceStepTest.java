@@ -220,7 +220,9 @@ class ReferenceStepTest {
                         d,
                         adam,
                         masks,
-                        step -> examples.stream().map(AugmentedSample::unchanged).toList(),
+                        step -> examples.stream()
+                                .map(AugmentedSample::unchanged)
+                                .toList(),
                         WarmUp.NONE,
                         Optional.empty()),
                 examples);

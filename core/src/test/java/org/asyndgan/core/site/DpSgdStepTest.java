@@ -265,8 +265,8 @@ class DpSgdStepTest {
 
     private static float[] alone(Network network, TrainingSample example) {
         FloatTensor x = row(example.labels().oneHot());
-        NamedTensors logits = network.forward(
-                NamedTensors.of(DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(example.image()))));
+        NamedTensors logits = network.forward(NamedTensors.of(
+                DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(example.image()))));
         DiscriminatorLoss.Result result = LOSS.ofDiscriminator(logits, x, true);
         network.parameters().zeroGradients();
         network.accumulateGradients(result.gradient());
