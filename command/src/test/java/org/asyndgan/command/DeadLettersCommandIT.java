@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person reads of a run in which a record was refused, once the run is over and its broker is stopped. */
+/** Lists the dead letters of a finished run whose broker has stopped. */
 @Tag("long")
 class DeadLettersCommandIT {
 
@@ -33,7 +33,7 @@ class DeadLettersCommandIT {
     private static String ofLatestRun;
 
     @BeforeAll
-    static void aRunIsOver() throws Exception {
+    static void createFinishedRun() throws Exception {
         Path run = Files.createDirectory(runs.resolve("tiny"));
         RunSettings settings = RunSettings.DEFAULT.with("name", "tiny");
         Files.writeString(run.resolve("run.json"), settings.toJson());
@@ -47,14 +47,14 @@ class DeadLettersCommandIT {
                 generator.deadLetter(mercy, Arrival.Source.ANSWERS, 0, new Rejection(Rejection.Kind.INVALID, REASON));
             }
             String[] there = {"dead-letters", "--run=tiny", "--brokers=" + brokers, "--registry=" + registry};
-            elsewhere = told(there).out();
-            ofLatestRun = told(there[0], there[2], there[3]).out();
+            elsewhere = result(there).out();
+            ofLatestRun = result(there[0], there[2], there[3]).out();
         }
     }
 
     @Test
-    void isATableOfWhatWasRefusedAndWhy() {
-        Told table = told("dead-letters", "tiny", "--runs=" + runs);
+    void listsRejectedRecordsWithReasons() {
+        Outcome table = result("dead-letters", "tiny", "--runs=" + runs);
 
         assertThat(table.exitCode()).isZero();
         assertThat(table.out().lines())
@@ -71,21 +71,21 @@ class DeadLettersCommandIT {
     }
 
     @Test
-    void saysWhichRunIsNotThere() {
-        assertThat(told("dead-letters", "other", "--runs=" + runs).error())
+    void reportsAnUnknownRun() {
+        assertThat(result("dead-letters", "other", "--runs=" + runs).error())
                 .startsWith("There is no run other in " + runs + ": no file ")
                 .endsWith("(ADG-322)");
     }
 
-    private static Told told(String... arguments) {
+    private static Outcome result(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter error = new StringWriter();
         int code = Asyndgan.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(error, true))
                 .execute(arguments);
-        return new Told(code, out.toString().strip(), error.toString().strip());
+        return new Outcome(code, out.toString().strip(), error.toString().strip());
     }
 
-    private record Told(int exitCode, String out, String error) {}
+    private record Outcome(int exitCode, String out, String error) {}
 }

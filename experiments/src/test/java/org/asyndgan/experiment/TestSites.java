@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.imageio.ImageIO;
 
-/** Folders of little images: a bright square on dark ground. */
+/** Folders of small images: a bright square on a dark background. */
 public final class TestSites {
 
     public static final int SIDE = 16;
 
     private TestSites() {}
 
-    public static void write(Path root, String site, int pairs) {
-        for (int i = 0; i < pairs; i++) {
+    public static void write(Path root, String site, int cases) {
+        for (int i = 0; i < cases; i++) {
             BufferedImage image = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             BufferedImage label = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             for (int y = 3; y < 9; y++) {

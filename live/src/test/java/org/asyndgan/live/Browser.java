@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Debian's Chromium, driven by playwright-core in Node.
  *
- * <p>What is checked in the browser stands in src/test/node; where a test has something to do in between, the script prints a
- * line and waits for one. Screenshots lie in target/screenshots; with {@code -Dorg.asyndgan.screenshots=docs} those that the
- * documentation shows are written there.
+ * <p>The browser's assertions are in src/test/node. To hand control to the test, a script prints a line and waits for a
+ * reply. Screenshots go to target/screenshots; {@code -Dorg.asyndgan.screenshots=docs} updates those in the
+ * documentation.
  */
 final class Browser {
 
@@ -60,7 +60,7 @@ final class Browser {
         assumeTrue(problem == null, problem);
     }
 
-    /** Below the ports that outgoing connections are given: nobody takes it while a server is away. */
+    /** Returns a port below the ephemeral range, so that it stays free while a server restarts. */
     static int lastingPort() throws IOException {
         int port = 20_000 + (int) (ProcessHandle.current().pid() % 10_000);
         while (!isFree(port)) {
@@ -95,7 +95,7 @@ final class Browser {
         private final Process process;
         private final BufferedReader output;
         private final BufferedWriter input;
-        private final StringBuilder said = new StringBuilder();
+        private final StringBuilder printed = new StringBuilder();
 
         private Script(String... arguments) throws IOException {
             List<String> command = new ArrayList<>(List.of("node"));
@@ -119,12 +119,12 @@ final class Browser {
 
         void await(String line) throws IOException {
             for (String next = output.readLine(); next != null; next = output.readLine()) {
-                said.append(next).append('\n');
+                printed.append(next).append('\n');
                 if (next.equals(line)) {
                     return;
                 }
             }
-            throw new AssertionError("The script ended before it said \"" + line + "\":\n" + said);
+            throw new AssertionError("The script ended before it said \"" + line + "\":\n" + printed);
         }
 
         void say(String line) throws IOException {
@@ -135,11 +135,11 @@ final class Browser {
         /** Returns the script's complete output. */
         String finish() throws Exception {
             for (String next = output.readLine(); next != null; next = output.readLine()) {
-                said.append(next).append('\n');
+                printed.append(next).append('\n');
             }
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).as(said.toString()).isZero();
-            return said.toString();
+            assertThat(process.exitValue()).as(printed.toString()).isZero();
+            return printed.toString();
         }
     }
 }

@@ -58,7 +58,7 @@ class LiveWorkerIT {
             LinkSettings link = LinkSettings.plain(
                     stack.broker().bootstrapServers(), stack.registry().url());
             RunAdmin.open(link, RUN, List.of(MERCY));
-            tell(link);
+            publish(link);
             int port = freePort();
             Process live = start(link, port);
             try {
@@ -96,8 +96,8 @@ class LiveWorkerIT {
         }
     }
 
-    /** One step of a run, as its workers tell it. */
-    private static void tell(LinkSettings link) {
+    /** Publishes the workers' records for one step. */
+    private static void publish(LinkSettings link) {
         Instant now = Instant.now();
         try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY));
                 var events = LossyOutbox.events(link, RUN);
@@ -121,8 +121,8 @@ class LiveWorkerIT {
     }
 
     private static FoldRecord record(
-            GeneratorVersion made, List<FoldRecord.Fold> folds, List<FoldRecord.MemberChange> members) {
-        return new FoldRecord(made, folds, List.of(), members, List.of(), Map.of(MERCY, 0L), 0);
+            GeneratorVersion created, List<FoldRecord.Fold> folds, List<FoldRecord.MemberChange> members) {
+        return new FoldRecord(created, folds, List.of(), members, List.of(), Map.of(MERCY, 0L), 0);
     }
 
     private Process start(LinkSettings link, int port) throws IOException {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The attacks are known to work where there is something to find, and find nothing where there is nothing. */
+/** The attacks must detect a known leak, and find nothing without one. */
 class PrivacyAuditTest {
 
     private static final int SIDE = 16;
@@ -42,11 +42,11 @@ class PrivacyAuditTest {
             Map.of("batchSize", 2, "image.size", SIDE, "discriminator.kind", "PATCH", "generator.width", 4));
 
     /** Members and non-members share one distribution, so only training distinguishes them. */
-    private static final List<TrainingSample> MEMBER_PAIRS = pairs(1, MEMBERS);
+    private static final List<TrainingSample> MEMBER_SAMPLES = samples(1, MEMBERS);
 
-    private static final List<TrainingSample> OTHER_PAIRS = pairs(2, MEMBERS);
+    private static final List<TrainingSample> NON_MEMBER_SAMPLES = samples(2, MEMBERS);
 
-    /** Weights of a discriminator that knows the members by heart. */
+    /** Weights of a discriminator that has memorised the members. */
     private static float[] byHeart;
 
     private Network network;
@@ -74,7 +74,7 @@ class PrivacyAuditTest {
     }
 
     @Test
-    void catchesADiscriminatorThatKnowsItsImagesByHeart() {
+    void detectsAnOverfittedDiscriminator() {
         network.parameters().assign(byHeart);
 
         Attack attack = PrivacyAudit.byDiscriminator(site());
@@ -85,10 +85,10 @@ class PrivacyAuditTest {
     }
 
     @Test
-    void soDoesACuriousGenerator() {
+    void aCuriousGeneratorDetectsAnOverfittedDiscriminator() {
         network.parameters().assign(byHeart);
 
-        // All masks are alike here, so that the images alone can tell: under their own masks and under others'.
+        // All masks are equal, so only the images can reveal membership.
         List<Attack> attacks = curious().membership();
 
         for (Attack attack : List.of(attacks.get(0), attacks.get(2))) {
@@ -104,7 +104,7 @@ class PrivacyAuditTest {
     }
 
     @Test
-    void questionsLeaveTheDiscriminatorUnchanged() {
+    void queriesLeaveTheDiscriminatorUnchanged() {
         network.parameters().assign(byHeart);
 
         curious().membership();
@@ -112,9 +112,9 @@ class PrivacyAuditTest {
         assertThat(network.parameters().values()).containsExactly(byHeart);
     }
 
-    /** Guessing gets one pixel in 256 right; even a discriminator that knows the images by heart gives hardly more away. */
+    /** Guessing gets one pixel in 256 right; even an overfitted discriminator reveals little more. */
     @Test
-    void whatASiteSendsRebuildsHardlyAPixel() {
+    void aSitesAnswersRevealAlmostNoPixels() {
         network.parameters().assign(byHeart);
 
         Hits pixels = curious().pixels();
@@ -126,7 +126,7 @@ class PrivacyAuditTest {
     /** The sign of an L1 loss's gradient is that of synthetic minus real: what the reference code sends. */
     @Test
     void thePairedLossWouldGiveEveryPixelAway() {
-        float[] real = MEMBER_PAIRS.get(0).image().toArray();
+        float[] real = MEMBER_SAMPLES.get(0).image().toArray();
         byte[] truth = new byte[real.length];
         for (int i = 0; i < truth.length; i++) {
             truth[i] = (byte) Math.round((real[i] + 1) * 127.5f);
@@ -148,7 +148,7 @@ class PrivacyAuditTest {
 
             assertThat(audit.membership()).hasSize(7);
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
-            // All masks are equal, so only the order of the questions could single one out.
+            // All masks are equal, so only the order of the queries could single one out.
             assertThat(audit.other().get(0).share()).isLessThan(0.4);
             assertThat(PrivacyAudit.page(
                             "a<b",
@@ -167,12 +167,12 @@ class PrivacyAuditTest {
         return auc.low() <= 0.5 && auc.high() >= 0.5;
     }
 
-    /** Members are real, ever new images of the same kind are synthetic. */
+    /** Trains with the members as real images, and fresh ones from the same distribution as synthetic images. */
     private static void train(Network network) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor real = inputs(MEMBER_PAIRS);
+        FloatTensor real = inputs(MEMBER_SAMPLES);
         for (int step = 0; step < 200; step++) {
-            FloatTensor fake = inputs(pairs(100 + step, MEMBERS));
+            FloatTensor fake = inputs(samples(100 + step, MEMBERS));
             network.parameters().zeroGradients();
             FloatTensor logits = network.forward(FloatTensor.concatRows(List.of(real, fake)));
             network.accumulateGradients(FloatTensor.concatRows(List.of(
@@ -182,10 +182,10 @@ class PrivacyAuditTest {
         }
     }
 
-    private static FloatTensor inputs(List<TrainingSample> pairs) {
+    private static FloatTensor inputs(List<TrainingSample> samples) {
         List<FloatTensor> rows = new ArrayList<>();
-        for (TrainingSample pair : pairs) {
-            FloatTensor both = FloatTensor.concatChannels(row(pair.labels().oneHot()), row(pair.image()));
+        for (TrainingSample sample : samples) {
+            FloatTensor both = FloatTensor.concatChannels(row(sample.labels().oneHot()), row(sample.image()));
             rows.add(both);
         }
         return FloatTensor.concatRows(rows);
@@ -202,26 +202,27 @@ class PrivacyAuditTest {
     private AuditedSite site() {
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
         SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
-        return new AuditedSite(RUN, References.NONE, dataset(), OTHER_PAIRS, false, masks, network);
+        return new AuditedSite(RUN, References.NONE, dataset(), NON_MEMBER_SAMPLES, false, masks, network);
     }
 
     private SiteDataset dataset() {
-        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_PAIRS);
+        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_SAMPLES);
     }
 
     /** Noise under one mask. */
-    private static List<TrainingSample> pairs(long seed, int count) {
+    private static List<TrainingSample> samples(long seed, int count) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] labels = new byte[SIDE * SIDE];
         Arrays.fill(labels, 0, labels.length / 2, (byte) 1);
-        List<TrainingSample> pairs = new ArrayList<>();
-        for (int pair = 0; pair < count; pair++) {
+        List<TrainingSample> samples = new ArrayList<>();
+        for (int sample = 0; sample < count; sample++) {
             float[] image = new float[SIDE * SIDE];
             for (int i = 0; i < image.length; i++) {
                 image[i] = random.nextInt(256) / 127.5f - 1;
             }
-            pairs.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
+            samples.add(
+                    new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
-        return pairs;
+        return samples;
     }
 }

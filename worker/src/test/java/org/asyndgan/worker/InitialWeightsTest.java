@@ -40,68 +40,69 @@ class InitialWeightsTest {
     private Path file;
 
     @BeforeEach
-    void makesPlaces() throws IOException {
+    void setUp() throws IOException {
         state = Files.createDirectory(folder.resolve("state"));
         file = folder.resolve("trained.safetensors");
     }
 
     @Nested
-    class ComeBackBitByBit {
+    class RoundTripExactly {
 
         @Test
         void ofAGenerator() throws IOException {
             var settings = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5);
-            comesBack(seed -> settings.open(seed));
+            assertRoundTrips(seed -> settings.open(seed));
         }
 
         @Test
         void ofADiscriminator() throws IOException {
-            comesBack(seed -> SMALL.open(seed));
+            assertRoundTrips(seed -> SMALL.open(seed));
         }
 
         @Test
         void ofAUNet() throws IOException {
-            comesBack(seed -> new UNet(1, 2, 4, 1).open(seed));
+            assertRoundTrips(seed -> new UNet(1, 2, 4, 1).open(seed));
         }
 
-        private void comesBack(LongFunction<Network> made) throws IOException {
-            try (Network trained = made.apply(1);
-                    Network begun = made.apply(2)) {
+        private void assertRoundTrips(LongFunction<Network> created) throws IOException {
+            try (Network trained = created.apply(1);
+                    Network startingWeights = created.apply(2)) {
                 SafeTensors.write(file, StateDictionary.of(trained.parameters()), Map.of());
 
-                var told = given().assignTo(begun.parameters(), SHAPING);
+                var messages = given().assignTo(startingWeights.parameters(), SHAPING);
 
-                assertThat(begun.parameters().values())
+                assertThat(startingWeights.parameters().values())
                         .isEqualTo(trained.parameters().values());
-                assertThat(told).contains(Long.toHexString(trained.parameters().checksum()));
+                assertThat(messages)
+                        .contains(Long.toHexString(trained.parameters().checksum()));
             }
         }
     }
 
     @Test
-    void stayAsTheyWereDrawnWhereNoFileIsNamed() {
+    void stayRandomWithoutAFile() {
         try (Network network = SMALL.open(1);
-                Network drawn = SMALL.open(1)) {
+                Network seeded = SMALL.open(1)) {
             assertThat(InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING))
                     .isEmpty();
             assertThat(InitialWeights.keptIn(state, SETTING, " ").assignTo(network.parameters(), SHAPING))
                     .isEmpty();
 
             assertThat(network.parameters().values())
-                    .isEqualTo(drawn.parameters().values());
+                    .isEqualTo(seeded.parameters().values());
             assertThat(state).isEmptyDirectory();
         }
     }
 
     @Test
-    void areTakenFromTheCopyWhateverBecomesOfTheFileOrTheSetting() throws IOException {
+    void comeFromTheCopyEvenIfTheFileOrSettingChanges() throws IOException {
         float[] trained = write(SMALL, 1);
-        assertThat(begun()).isEqualTo(trained);
+        assertThat(startingWeights()).isEqualTo(trained);
 
         write(SMALL, 9);
-        assertThat(begun()).isEqualTo(trained);
+        assertThat(startingWeights()).isEqualTo(trained);
         Files.delete(file);
-        assertThat(begun()).isEqualTo(trained);
+        assertThat(startingWeights()).isEqualTo(trained);
 
         try (Network network = SMALL.open(2)) {
             InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING);
@@ -112,7 +113,7 @@ class InitialWeightsTest {
     }
 
     @Test
-    void ofAReplayAreTakenFromTheFileWhereThereIsNoCopyAndNoneIsMade() throws IOException {
+    void aReplayWithoutACopyReadsTheFileAndCreatesNone() throws IOException {
         float[] trained = write(SMALL, 1);
         snapshot();
 
@@ -128,22 +129,22 @@ class InitialWeightsTest {
     class AreRefused {
 
         @Test
-        void whereThereIsNoFile() {
+        void ifThereIsNoFile() {
             refused(file, "no such file", "ADG-616");
         }
 
         @Test
-        void whereTheFileIsAFolder() throws IOException {
+        void ifTheFileIsAFolder() throws IOException {
             Files.createDirectory(file);
 
-            assertThatThrownBy(InitialWeightsTest.this::begun)
+            assertThatThrownBy(InitialWeightsTest.this::startingWeights)
                     .isInstanceOf(CodedException.class)
                     .hasMessageStartingWith(SETTING + " names " + file + ", which cannot be used: ")
                     .hasMessageEndingWith(" (ADG-616)");
         }
 
         @Test
-        void whereTheFileIsSomethingElse() throws IOException {
+        void ifTheFileIsSomethingElse() throws IOException {
             // A header's length comes first, little-endian: 0x38 zero bytes more than there are.
             Files.write(file, new byte[] {0x38, 0, 0, 0, 0, 0, 0, 0});
 
@@ -151,14 +152,14 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheFileHoldsNoFloats() throws IOException {
+        void ifTheFileHoldsNoFloats() throws IOException {
             SafeTensors.write(file, Map.of(), Map.of("format", "pt"));
 
             refused(file, "F32", "ADG-616");
         }
 
         @Test
-        void whereAWeightIsNotANumber() throws IOException {
+        void ifAWeightIsNotANumber() throws IOException {
             Map<String, FloatTensor> tensors = tensors(SMALL, 1);
             tensors.put("model.0.bias", FloatTensor.of(new float[] {0, 1, Float.NaN, 3}, 4));
             SafeTensors.write(file, tensors, Map.of());
@@ -167,7 +168,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereATensorHasAnotherShape() throws IOException {
+        void ifATensorHasAnotherShape() throws IOException {
             var wide = DiscriminatorKind.PATCH.architecture(2, 1, 8, 1);
             SafeTensors.write(
                     file,
@@ -179,7 +180,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereATensorIsMissing() throws IOException {
+        void ifATensorIsMissing() throws IOException {
             Map<String, FloatTensor> tensors = tensors(SMALL, 1);
             tensors.remove("model.0.bias");
             SafeTensors.write(file, tensors, Map.of());
@@ -188,7 +189,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereATensorIsTooMany() throws IOException {
+        void ifThereIsAnExtraTensor() throws IOException {
             Map<String, FloatTensor> tensors = tensors(SMALL, 1);
             tensors.put("model.11.weight", FloatTensor.zeros(1, 2));
             SafeTensors.write(file, tensors, Map.of());
@@ -197,7 +198,7 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheTrainingBeganWithoutThem() throws IOException {
+        void ifTheTrainingBeganWithoutThem() throws IOException {
             write(SMALL, 1);
             snapshot();
 
@@ -205,16 +206,16 @@ class InitialWeightsTest {
         }
 
         @Test
-        void whereTheCopyIsDamaged() throws IOException {
+        void ifTheCopyIsDamaged() throws IOException {
             write(SMALL, 1);
-            begun();
+            startingWeights();
             Path copy = Files.write(state.resolve("initial.safetensors"), new byte[4]);
 
             refused(copy, "ADG-616");
         }
 
         private void refused(Path named, String... facts) {
-            assertThatThrownBy(InitialWeightsTest.this::begun)
+            assertThatThrownBy(InitialWeightsTest.this::startingWeights)
                     .isInstanceOf(CodedException.class)
                     .hasMessageContaining(named.toString())
                     .hasMessageContainingAll(facts);
@@ -222,7 +223,7 @@ class InitialWeightsTest {
     }
 
     /** Weights of a network that a worker begins with in this state folder. */
-    private float[] begun() {
+    private float[] startingWeights() {
         try (Network network = SMALL.open(2)) {
             given().assignTo(network.parameters(), SHAPING);
             return network.parameters().values();

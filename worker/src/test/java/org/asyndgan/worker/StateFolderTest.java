@@ -20,11 +20,11 @@ class StateFolderTest {
     Path folder;
 
     @Test
-    void isMadeForItsOwnerAloneWithTheRunFile() throws IOException {
-        Path made = StateFolder.open(folder.resolve("a/b"), RUN);
+    void isCreatedOwnerOnlyWithTheRunFile() throws IOException {
+        Path created = StateFolder.open(folder.resolve("a/b"), RUN);
 
-        assertThat(made.resolve("run.json")).hasContent(RUN.toJson());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made)))
+        assertThat(created.resolve("run.json")).hasContent(RUN.toJson());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(created)))
                 .isEqualTo("rwx------");
     }
 

@@ -38,16 +38,16 @@ class RunDataTest {
     private RunFolder run;
 
     @BeforeEach
-    void writesASiteOfTenPairs() {
-        for (int pair = 1; pair <= 10; pair++) {
-            write(pair < 10 ? "0" + pair : "10");
+    void writesASiteOfTenCases() {
+        for (int index = 1; index <= 10; index++) {
+            write(index < 10 ? "0" + index : "10");
         }
         settings = new LocalSettings(folder.resolve("data").toString(), List.of(), true, Map.of());
         run = RunFolder.create(folder.resolve("runs"), "first");
     }
 
     @Test
-    void aRunThatGoesOnHasTheTestImagesItBeganWith() {
+    void aResumedRunKeepsItsTestImages() {
         List<String> before = names(LocalData.of(settings, run, Plane.NONE), Split.TEST);
         // In a new run, the first would be a training case and the second a test case.
         write("00");
@@ -81,7 +81,7 @@ class RunDataTest {
                 .extracting(CaseFiles::split)
                 .containsExactly(Split.TRAIN, Split.VALIDATION, Split.TEST);
         assertThat(mercy.cases())
-                .extracting(pair -> pair.patient().orElseThrow())
+                .extracting(index -> index.patient().orElseThrow())
                 .containsExactly("Roe, \"Jo\" J.", "Doe", "Poe");
         assertThat(data.load(mercy, RunSettings.DEFAULT.with("image.labels", List.of(0, 1)))
                         .trainSize())
@@ -109,7 +109,7 @@ class RunDataTest {
     }
 
     @Test
-    void aRunThatGivesWayLeavesTheImages() throws IOException {
+    void replacingARunKeepsTheImages() throws IOException {
         LocalData.of(settings, run, Plane.NONE);
 
         RunFolder.create(folder.resolve("runs"), "first");
@@ -216,7 +216,7 @@ class RunDataTest {
         return data.sites().get(0).cases(split).stream().map(CaseFiles::name).toList();
     }
 
-    /** A square of one class on a ground of its own. */
+    /** A square of one class on a distinct background. */
     private void write(String name) {
         int[] image = new int[SIDE * SIDE];
         int[] label = new int[SIDE * SIDE];

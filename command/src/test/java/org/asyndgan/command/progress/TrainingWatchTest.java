@@ -23,7 +23,7 @@ class TrainingWatchTest {
     private final TrainingWatch watch = new TrainingWatch();
 
     @Test
-    void countsTheFoldsOfEachStepOnceThoughANewEpochMakesItAgain() {
+    void countsFoldsOnceWhenANewEpochRepeatsAStep() {
         stepped(MERCY, 1, 1, 0.9);
         stepped(MERCY, 2, 1, 0.8);
         stepped(MERCY, 3, 2, 0.7);

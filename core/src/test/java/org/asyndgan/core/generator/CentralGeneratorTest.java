@@ -45,11 +45,11 @@ class CentralGeneratorTest {
     final CentralGenerator generator = started(RUN, new WatchedNetwork(network, passes::add));
 
     @Test
-    void drawsWithTheWeightsOfTheRecord() {
-        SyntheticBatch drawn = generator.generate(List.of(FIRST)).get(0);
+    void generatesWithTheWeightsOfTheRecord() {
+        SyntheticBatch generated = generator.generate(List.of(FIRST)).get(0);
 
-        assertThat(drawn.images().at(0)).isIn(4f, 8f);
-        assertThat(drawn.generatedBy()).isEqualTo(GeneratorVersion.INITIAL);
+        assertThat(generated.images().at(0)).isIn(4f, 8f);
+        assertThat(generated.generatedBy()).isEqualTo(GeneratorVersion.INITIAL);
     }
 
     @Test
@@ -67,19 +67,19 @@ class CentralGeneratorTest {
 
     @Test
     void repeatsThePassOfALateAnswerWithTheSameNoise() {
-        List<SyntheticBatch> drawn = generator.generate(List.of(FIRST, SECOND));
+        List<SyntheticBatch> generated = generator.generate(List.of(FIRST, SECOND));
 
         generator.apply(fold(FIRST, 1, 1, 1));
         generator.apply(fold(SECOND, 0.5, 2, 1));
 
         // m1 = noise, m2 = m1 / 2 + lateNoise / 2; w1 = 4 - 0.1 (m1 + m2).
-        float m1 = drawn.get(0).images().at(0) / 4;
-        float m2 = m1 / 2 + drawn.get(1).images().at(0) / 4 / 2;
+        float m1 = generated.get(0).images().at(0) / 4;
+        float m2 = m1 / 2 + generated.get(1).images().at(0) / 4 / 2;
         assertThat(network.parameters().values()[1]).isCloseTo(4 - 0.1f * (m1 + m2), within(1e-6f));
     }
 
     @Test
-    void takesTheSameStepWhetherBatchesAndPreviewsWereDrawnOrNot() {
+    void generatingBatchesAndPreviewsDoesNotAffectTheStep() {
         CentralGenerator replaying = started(RUN, new LinearNetwork(2, 1, 3, 4));
         generator.generate(List.of(FIRST));
         assertThat(Previews.of(generator)).hasSize(1).isEqualTo(Previews.of(generator));
@@ -100,7 +100,7 @@ class CentralGeneratorTest {
     }
 
     @Test
-    void releasesInPassesOfWhichFourFitIntoTheCheckedMemory() {
+    void generatesTheDataSetInPassesOfAQuarterOfTheCheckedMemory() {
         SiteId north = new SiteId("north");
         for (int i = 0; i < 39; i++) {
             generator.masks().add(new SharedMask(north, "m" + i, MASK), i);
@@ -130,7 +130,7 @@ class CentralGeneratorTest {
     }
 
     @Test
-    void stopsBeforeWeightsThatAreNotFiniteGoAnywhere() {
+    void stopsBeforeUsingNonFiniteWeights() {
         assertThatThrownBy(() -> generator.apply(fold(FIRST, 1e300, 1, Float.MAX_VALUE)))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll("step 1", "gradient of weight", "--learning-rate", "ADG-303");

@@ -16,7 +16,7 @@ class KeyedRandomTest {
 
     @Test
     void repeatsAStep() {
-        assertThat(draw(keyedRandom, "pairs", 7)).isEqualTo(draw(new KeyedRandom(SECRET), "pairs", 7));
+        assertThat(sample(keyedRandom, "pairs", 7)).isEqualTo(sample(new KeyedRandom(SECRET), "pairs", 7));
     }
 
     @Test
@@ -24,15 +24,18 @@ class KeyedRandomTest {
         byte[] other = SECRET.clone();
         other[31]++;
 
-        assertThat(draw(keyedRandom, "pairs", 7))
-                .isNotEqualTo(draw(keyedRandom, "pairs", 8))
-                .isNotEqualTo(draw(keyedRandom, "noise", 7))
-                .isNotEqualTo(draw(new KeyedRandom(other), "pairs", 7));
+        assertThat(sample(keyedRandom, "pairs", 7))
+                .isNotEqualTo(sample(keyedRandom, "pairs", 8))
+                .isNotEqualTo(sample(keyedRandom, "noise", 7))
+                .isNotEqualTo(sample(new KeyedRandom(other), "pairs", 7));
     }
 
-    /** 100,000 numbers under 10: each 10,000 times but for four standard deviations of √(100,000 · 0.1 · 0.9) = 95. */
+    /**
+     * 100,000 numbers below 10: each occurs 10,000 times, within four standard deviations of √(100,000 · 0.1 · 0.9) =
+     * 95.
+     */
     @Test
-    void drawsEachNumberAsOftenAsAnother() {
+    void samplesUniformly() {
         int[] counts = new int[10];
         var random = keyedRandom.at("pairs", 1);
         for (int i = 0; i < 100_000; i++) {
@@ -49,7 +52,7 @@ class KeyedRandomTest {
         assertThatThrownBy(() -> new KeyedRandom(Arrays.copyOf(SECRET, 8))).hasMessageContainingAll("8 bytes", "16");
     }
 
-    private static long[] draw(KeyedRandom keyedRandom, String purpose, long step) {
+    private static long[] sample(KeyedRandom keyedRandom, String purpose, long step) {
         return keyedRandom.at(purpose, step).longs(300).toArray();
     }
 }

@@ -98,7 +98,7 @@ class ReferenceStepTest {
     }
 
     @Test
-    void aSiteSaysWhichLayerLeftTheFiniteNumbersFirst(@TempDir Path root) {
+    void aSiteReportsTheFirstNonFiniteLayer(@TempDir Path root) {
         Site site = site(TinySites.in(root, "a").get(0), 10);
         try (Network d = site.network()) {
             // model.2.weight overflows: the logits and all gradients become NaN.
@@ -167,7 +167,7 @@ class ReferenceStepTest {
             loop.recover();
             loop.pollOnce();
             for (int step = 1; step <= STEPS; step++) {
-                // Drawn again, because the log's batches are rounded to 8 bits and the reference's are not.
+                // Generated again, because the log's batches are rounded to 8 bits and the reference's are not.
                 List<BatchId> open = sites.keySet().stream()
                         .flatMap(id -> generator.openOf(id).stream())
                         .toList();
@@ -209,7 +209,7 @@ class ReferenceStepTest {
                 id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), RunSettings.DEFAULT, new Seed(3));
         Network d = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
         enlarge(d);
-        List<TrainingSample> pairs = new ArrayList<>();
+        List<TrainingSample> examples = new ArrayList<>();
         Adam adam = new Adam(d.parameters(), AdamSettings.GAN);
         return new Site(
                 id,
@@ -220,10 +220,12 @@ class ReferenceStepTest {
                         d,
                         adam,
                         masks,
-                        step -> pairs.stream().map(AugmentedSample::unchanged).toList(),
+                        step -> examples.stream()
+                                .map(AugmentedSample::unchanged)
+                                .toList(),
                         WarmUp.NONE,
                         Optional.empty()),
-                pairs);
+                examples);
     }
 
     /** Stretches each image to its own range, so that the reference does not depend on the product's normalisation. */
@@ -247,7 +249,7 @@ class ReferenceStepTest {
         return SiteDataset.of(raw.site(), settings, samples);
     }
 
-    /** Tenfold convolutions: with the usual ones, maps this small are all but 0 and norms magnify rounding. */
+    /** Scales convolution weights by ten. Otherwise such small maps are almost 0, and norms magnify rounding errors. */
     private static void enlarge(Network network) {
         Map<String, FloatTensor> weights = StateDictionary.of(network.parameters());
         weights.replaceAll((name, tensor) -> tensor.rank() == 4 ? tensor.times(10) : tensor);
@@ -281,20 +283,20 @@ class ReferenceStepTest {
             Network network,
             SharedMasks masks,
             SiteDiscriminator discriminator,
-            List<TrainingSample> pairs) {
+            List<TrainingSample> examples) {
 
         /** The reference code takes the real images of the batch's own masks. */
         SiteGradient answer(SyntheticBatch batch) {
-            pairs.clear();
-            batch.masks().forEach(use -> pairs.add(masks.sample(use)));
+            examples.clear();
+            batch.masks().forEach(use -> examples.add(masks.sample(use)));
             return (SiteGradient) discriminator.answer(batch);
         }
 
         FloatTensor real(List<MaskUse> uses) {
             List<FloatTensor> images = new ArrayList<>();
             for (MaskUse use : uses) {
-                TrainingSample pair = masks.sample(use);
-                images.add(pair.image().reshape(1, 1, SIZE, SIZE));
+                TrainingSample sample = masks.sample(use);
+                images.add(sample.image().reshape(1, 1, SIZE, SIZE));
             }
             return FloatTensor.concatRows(images);
         }

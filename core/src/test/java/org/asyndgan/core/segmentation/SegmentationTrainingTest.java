@@ -34,20 +34,20 @@ class SegmentationTrainingTest {
             0.1,
             "segmentation.augmentation",
             "none"));
-    private static final List<TrainingSample> RIGHT = List.of(pair(1, 1), pair(0.9f, 1), pair(0.8f, 1));
-    private static final List<TrainingSample> MISLEADING = List.of(pair(1, 0), pair(0.9f, 0), pair(0.8f, 0));
+    private static final List<TrainingSample> RIGHT = List.of(sample(1, 1), sample(0.9f, 1), sample(0.8f, 1));
+    private static final List<TrainingSample> MISLEADING = List.of(sample(1, 0), sample(0.9f, 0), sample(0.8f, 0));
 
     @Test
-    void showsEveryPairEquallyOftenAndRealOnesAboutHalfOfTheTime() {
+    void showsEverySampleEquallyOftenAndRealOnesAboutHalfOfTheTime() {
         Map<Float, Integer> shown = new TreeMap<>();
         var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
                 .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
-        training.learnFrom(RIGHT, List.of(pair(0.5f, 1)));
+        training.learnFrom(RIGHT, List.of(sample(0.5f, 1)));
 
         finish(training);
 
-        // 120 steps of 4 are 80 rounds of 3 synthetic pairs and 3 times the real one.
+        // 120 steps of 4 are 80 rounds of 3 synthetic samples and 3 times the real one.
         assertThat(shown).isEqualTo(Map.of(1f, 80, 0.9f, 80, 0.8f, 80, 0.5f, 240));
     }
 
@@ -59,7 +59,7 @@ class SegmentationTrainingTest {
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
         var healthy = new TrainingSample(FloatTensor.zeros(1, 2, 2), LabelMap.of(2, 2, 2, new byte[4]));
         List<TrainingSample> samples = new ArrayList<>(Collections.nCopies(47, healthy));
-        samples.add(pair(1, 1));
+        samples.add(sample(1, 1));
         training.learnFrom(samples);
 
         finish(training);
@@ -90,7 +90,7 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void endsWithTheLastWeightsWithoutValidationPairs() {
+    void endsWithTheLastWeightsWithoutValidationSamples() {
         SegmentationTraining training = misled(RUN, List.of());
 
         assertThat(finish(training)).isEmpty();
@@ -100,7 +100,7 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void endsWithTheWeightsThatDidBestOnTheValidationPairs() {
+    void endsWithTheWeightsThatDidBestOnTheValidationSamples() {
         SegmentationTraining training = misled(RUN, RIGHT);
 
         assertThat(finish(training)).isEqualTo(Map.of(50L, 1.0, 100L, 0.0, 120L, 0.0));
@@ -110,7 +110,7 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void comesToTheSameWeightsFromASnapshotOfAnyStep() {
+    void givesTheSameWeightsFromASnapshotOfAnyStep() {
         RunSettings run = RUN.with("segmentation.augmentation", "shift=0.08@0.5,gamma=0.25@1");
         for (List<TrainingSample> validation : List.of(RIGHT, List.<TrainingSample>of())) {
             SegmentationTraining undisturbed = misled(run, validation);
@@ -162,7 +162,7 @@ class SegmentationTrainingTest {
     }
 
     /** A bright row above a dark one. */
-    private static TrainingSample pair(float bright, int classOfBright) {
+    private static TrainingSample sample(float bright, int classOfBright) {
         byte above = (byte) classOfBright;
         byte below = (byte) (1 - classOfBright);
         return new TrainingSample(

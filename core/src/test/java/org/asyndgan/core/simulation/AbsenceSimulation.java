@@ -19,7 +19,7 @@ import org.asyndgan.core.protocol.SiteManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sites that are slow, away or gone for good. */
+/** Sites that are slow, temporarily absent or permanently gone. */
 class AbsenceSimulation {
 
     private static final long STEPS = 25;
@@ -38,7 +38,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = started(run);
         simulated.runTo(3);
         simulated.kill(MERCY);
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         return simulated;
     }
 
@@ -49,7 +49,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = withoutMercyFromStep3(SYNC);
 
         simulated.pass(Duration.ofDays(3));
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.loop().awaited()).containsExactly(MERCY);
         simulated.startSite(MERCY);
         simulated.runTo(STEPS);
@@ -66,16 +66,16 @@ class AbsenceSimulation {
         simulated.pass(Duration.ofSeconds(20));
         simulated.startGenerator();
         simulated.pass(Duration.ofSeconds(20));
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.generator().version().step()).isEqualTo(step);
 
         simulated.pass(Duration.ofSeconds(11));
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.generator().version().step()).isEqualTo(step + 1);
     }
 
     @Test
-    void aRunGoesOnWithoutASiteWhenToldTo() {
+    void aRunContinuesWithoutASiteOnRequest() {
         SimulatedRun simulated = withoutMercyFromStep3(SYNC.with("quorum", 2));
 
         simulated.startGenerator(MERCY);
@@ -110,7 +110,7 @@ class AbsenceSimulation {
     }
 
     @Test
-    void aSiteThatReturnsWithDifferentialPrivacyGivesTheReleaseNone() {
+    void aSiteThatEnablesDifferentialPrivacyLateGivesTheDataSetNoBound() {
         SimulatedRun simulated = started(SYNC);
         simulated.runTo(3);
 
@@ -180,7 +180,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = started(ASYNC);
         simulated.kill(MERCY);
 
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
 
         assertThat(simulated.generator().version().step()).isZero();
         assertThat(simulated.loop().awaited()).containsExactly(MERCY);

@@ -66,7 +66,7 @@ class CopyCheckTest {
 
     @ParameterizedTest
     @CsvSource({"32, 1", "96, 1", "128, 3"})
-    void findsATurnedCopyAtAnySizeIfTheRunTurnsImages(int size, int channels) {
+    void findsARotatedCopyAtAnySizeIfTheRunRotatesImages(int size, int channels) {
         RunSettings run = RUN.with(Map.of(
                 "image.size",
                 size,
@@ -244,7 +244,7 @@ class CopyCheckTest {
     }
 
     @Test
-    void raisesTheThresholdWhereDifferentPatientsAreAlike() {
+    void raisesTheThresholdIfDifferentPatientsAreAlike() {
         TexturedSite alike = TexturedSite.of(RUN, slices(1, 16));
         List<String> different = IntStream.range(0, 16).mapToObj(i -> "p" + i).toList();
 
@@ -260,8 +260,8 @@ class CopyCheckTest {
         List<TrainingSample> twice =
                 IntStream.range(0, 16).mapToObj(i -> head(RUN, i % 8, i % 8)).toList();
 
-        for (List<TrainingSample> pairs : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
-            assertThat(TexturedSite.of(RUN, pairs)
+        for (List<TrainingSample> samples : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
+            assertThat(TexturedSite.of(RUN, samples)
                             .check(Mode.PAUSE, List.of())
                             .summary()
                             .threshold())

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class DiscriminatorAugmentationTest {
 
-    /** The brain with 4,000 and 12,000 steps, of 910 slices of four sites: the former lost by it, the latter gained. */
+    /** On 910 brain slices of four sites, augmentation hurt with 4,000 steps and helped with 12,000. */
     @Test
-    void isWorthItWhereEachImageIsSeenOften() {
+    void isRecommendedIfEachImageIsSeenOften() {
         assertThat(DiscriminatorAugmentation.helps(4_000 * 4 / 910.0)).isFalse();
         assertThat(DiscriminatorAugmentation.helps(12_000 * 4 / 910.0)).isTrue();
     }
@@ -29,7 +29,7 @@ class DiscriminatorAugmentationTest {
 
     /** ⟨A(ŷ + u) - A(ŷ), v⟩ = ⟨u, Aᵀv⟩ for every sampled image transform A. */
     @Test
-    void carriesAGradientBackToWhereItsPixelsCameFrom() {
+    void backwardIsTheAdjointOfForward() {
         FloatTensor images = random(1, ROWS, 3, SIDE, SIDE);
         FloatTensor u = random(2, ROWS, 3, SIDE, SIDE);
         FloatTensor v = random(3, ROWS, 3, SIDE, SIDE);
@@ -48,7 +48,7 @@ class DiscriminatorAugmentationTest {
     @Test
     void movesAMaskWithItsImage() {
         SplittableRandom random = new SplittableRandom(4);
-        List<TrainingSample> pairs = IntStream.range(0, ROWS)
+        List<TrainingSample> samples = IntStream.range(0, ROWS)
                 .mapToObj(row -> {
                     byte[] classes = new byte[SIDE * SIDE];
                     float[] pixels = new float[SIDE * SIDE];
@@ -61,10 +61,10 @@ class DiscriminatorAugmentationTest {
                 })
                 .toList();
 
-        DiscriminatorInput changed = new DiscriminatorInput(RUN, AugmentedSample.synthetic(RUN, pairs, 7));
+        DiscriminatorInput changed = new DiscriminatorInput(RUN, AugmentedSample.synthetic(RUN, samples, 7));
 
         assertThat(changed.masks())
-                .isNotEqualTo(DiscriminatorInput.of(RUN, pairs).masks());
+                .isNotEqualTo(DiscriminatorInput.of(RUN, samples).masks());
         FloatTensor foreground = changed.masks().channels(1, 2);
         for (int p = 0; p < foreground.size(); p++) {
             assertThat(changed.tensors().get(DiscriminatorBatch.IMAGE).at(p) > -1)
@@ -73,7 +73,7 @@ class DiscriminatorAugmentationTest {
     }
 
     @Test
-    void showsFewImagesTwiceInTheSameWay() {
+    void rarelyRepeatsATransform() {
         FloatTensor one = random(5, 1, 1, SIDE, SIDE);
         FloatTensor same = FloatTensor.concatRows(
                 IntStream.range(0, ROWS).mapToObj(row -> one).toList());
@@ -89,7 +89,7 @@ class DiscriminatorAugmentationTest {
     }
 
     @Test
-    void leavesImagesAloneUnlessAskedFor() {
+    void leavesImagesUnchangedByDefault() {
         FloatTensor images = random(6, 2, 1, SIDE, SIDE);
 
         assertThat(shown(PLAIN, images).tensors().get(DiscriminatorBatch.IMAGE)).isEqualTo(images);
@@ -98,10 +98,10 @@ class DiscriminatorAugmentationTest {
 
     private static DiscriminatorInput shown(RunSettings run, FloatTensor images) {
         LabelMap blank = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
-        List<TrainingSample> pairs = IntStream.range(0, images.dim(0))
+        List<TrainingSample> samples = IntStream.range(0, images.dim(0))
                 .mapToObj(row -> new TrainingSample(images.row(row), blank))
                 .toList();
-        return new DiscriminatorInput(run, AugmentedSample.synthetic(run, pairs, 7));
+        return new DiscriminatorInput(run, AugmentedSample.synthetic(run, samples, 7));
     }
 
     private static FloatTensor random(long seed, int... shape) {

@@ -56,11 +56,11 @@ class DpSgdStepTest {
 
     /** The linear network is nearly right about real images, so none of its gradients is clipped; all of the other's are. */
     @Test
-    void isHalfTheMeanOfTheGradientsOneByOneEachClipped() {
+    void isHalfTheMeanOfTheClippedPerSampleGradients() {
         try (Network steep = network()) {
             for (Network network : List.of(steep, new LinearNetwork(3, 1, 0.9f, 0.9f, 0.05f).asDiscriminator())) {
                 List<float[]> each =
-                        all.stream().map(pair -> alone(network, pair)).toList();
+                        all.stream().map(example -> alone(network, example)).toList();
 
                 double[] computed = gradient(network, training(UNITS, 4, NEXT_TO_NO_NOISE), 0);
 
@@ -80,15 +80,15 @@ class DpSgdStepTest {
     void noUnitMovesTheSumByMoreThanTheClippingNorm() {
         try (Network network = network()) {
             assertThat(sum(network, List.of())).containsOnly(0);
-            for (TrainingSample pair : all) {
-                double[] one = sum(network, List.of(pair));
+            for (TrainingSample example : all) {
+                double[] one = sum(network, List.of(example));
                 assertThat(spread(one) * Math.sqrt(one.length)).isStrictlyBetween(0.99, 1.0);
             }
         }
     }
 
     @Test
-    void aUnitWhoseGradientIsNotFiniteCountsAsNothing() {
+    void aNonFiniteGradientCountsAsZero() {
         try (Network network = network()) {
             var broken = new TrainingSample(
                     all.get(0).image().times(Double.NaN), all.get(0).labels());
@@ -111,11 +111,11 @@ class DpSgdStepTest {
     }
 
     @Test
-    void passesAreAsManyHoweverManyUnitsAreDrawn() {
-        for (int drawn = 0; drawn <= 4; drawn++) {
+    void theNumberOfPassesIsIndependentOfTheSampleSize() {
+        for (int sampled = 0; sampled <= 4; sampled++) {
             AtomicInteger passes = new AtomicInteger();
             try (Network network = new WatchedNetwork(network(), input -> passes.incrementAndGet())) {
-                sum(network, all.subList(0, drawn));
+                sum(network, all.subList(0, sampled));
             }
             assertThat(passes).as("4 rows, 3 a pass").hasValue(2);
         }
@@ -123,14 +123,17 @@ class DpSgdStepTest {
 
     /** q = 8/500: mean 8, standard deviation 2.8. More than 24 of Binomial(500, 0.016) has 8.8e-7, more than 23 2.9e-6. */
     @Test
-    void fillsUpToWhatIsHardlyEverExceeded() {
+    void padsToASizeThatIsRarelyExceeded() {
         assertThat(training(images(500), 8, 1).rows()).isEqualTo(24);
         assertThat(training(images(500), 500, 1).rows()).isEqualTo(500);
     }
 
-    /** Each unit with probability 1/2, at most one view of it, 2000 times but for five standard deviations of 22. */
+    /**
+     * 2000 trials sample each unit with probability 1/2, at most one view each; the tolerance is five standard
+     * deviations of 22.
+     */
     @Test
-    void drawsEachUnitByACoinOfItsOwn() {
+    void samplesEachUnitIndependently() {
         DpSgdStep half = half(
                 RUN,
                 new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(),
@@ -139,12 +142,12 @@ class DpSgdStepTest {
         int both = 0;
         RandomGenerator keyedRandom = new Seed(5).random();
         for (int step = 0; step < 2000; step++) {
-            List<TrainingSample> drawn = half.poissonSample(keyedRandom).stream()
+            List<TrainingSample> sampled = half.poissonSample(keyedRandom).stream()
                     .map(AugmentedSample::applied)
                     .toList();
-            assertThat(drawn.size()).isLessThanOrEqualTo(2);
-            both += drawn.size() == 2 ? 1 : 0;
-            drawn.forEach(pair -> counts.merge(pair.image(), 1, Integer::sum));
+            assertThat(sampled.size()).isLessThanOrEqualTo(2);
+            both += sampled.size() == 2 ? 1 : 0;
+            sampled.forEach(example -> counts.merge(example.image(), 1, Integer::sum));
         }
 
         assertThat(counts.get(all.get(0).image())).isCloseTo(500, within(110));
@@ -155,17 +158,17 @@ class DpSgdStepTest {
 
     /** With the same random stream, a unit must yield the same sample at a lower rate as at rate 1. */
     @Test
-    void whatAUnitGivesDoesNotDependOnWhichOthersAreDrawn() {
+    void aUnitsSampleDoesNotDependOnTheOtherSampledUnits() {
         for (int seed = 0; seed < 50; seed++) {
-            List<FloatTensor> whole = drawn(UNITS.size(), seed);
+            List<FloatTensor> whole = sampled(UNITS.size(), seed);
             assertThat(whole).hasSize(UNITS.size());
             for (int expected = 1; expected < UNITS.size(); expected++) {
-                assertThat(drawn(expected, seed)).isSubsetOf(whole);
+                assertThat(sampled(expected, seed)).isSubsetOf(whole);
             }
         }
     }
 
-    private List<FloatTensor> drawn(int expected, long seed) {
+    private List<FloatTensor> sampled(int expected, long seed) {
         RunSettings run = RUN.with(Map.of("image.symmetry", "DIHEDRAL", "discriminator.augmented", true));
         return half(run, new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(), training(UNITS, expected, 1))
                 .poissonSample(new Seed(seed).random())
@@ -175,9 +178,9 @@ class DpSgdStepTest {
     }
 
     /**
-     * After a topic was reset a site may answer two batches with one step number, from two states. With coins that follow
-     * from the number the noise would cancel in the difference of the two, and what is left is the raw gradients'; with
-     * coins that follow from the history both noises stay: √2 σ C / B = 2.12.
+     * After a topic reset, a site may answer two batches with the same step number from different states. Noise derived
+     * from the number would cancel in their difference and reveal the raw gradients. Noise derived from the history
+     * does not cancel: √2 σ C / B = 2.12.
      */
     @Test
     void twoAnswersToOneStepNumberDoNotSubtractToARawGradient() {
@@ -241,10 +244,10 @@ class DpSgdStepTest {
         return IntStream.range(0, half.length).mapToDouble(i -> 2.0 * half[i]).toArray();
     }
 
-    private double[] sum(Network network, List<TrainingSample> pairs) {
+    private double[] sum(Network network, List<TrainingSample> samples) {
         double[] sum = new double[network.parameters().count()];
         half(RUN, network, training(UNITS, 2, 1))
-                .addClipped(pairs.stream().map(AugmentedSample::unchanged).toList(), all.get(0), sum);
+                .addClipped(samples.stream().map(AugmentedSample::unchanged).toList(), all.get(0), sum);
         return sum;
     }
 
@@ -260,10 +263,10 @@ class DpSgdStepTest {
         return IntStream.range(0, count).mapToObj(List::of).toList();
     }
 
-    private static float[] alone(Network network, TrainingSample pair) {
-        FloatTensor x = row(pair.labels().oneHot());
-        NamedTensors logits = network.forward(
-                NamedTensors.of(DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(pair.image()))));
+    private static float[] alone(Network network, TrainingSample example) {
+        FloatTensor x = row(example.labels().oneHot());
+        NamedTensors logits = network.forward(NamedTensors.of(
+                DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(example.image()))));
         DiscriminatorLoss.Result result = LOSS.ofDiscriminator(logits, x, true);
         network.parameters().zeroGradients();
         network.accumulateGradients(result.gradient());

@@ -32,9 +32,9 @@ class LabelReaderTest {
     private Path root;
 
     @Test
-    void keepsTheIndicesOfAllFilesWhereThePaletteHasColours() {
-        pair("a", TestImages.indexed(2, VOC, 0, 1, 7, 7));
-        pair("b", TestImages.indexed(2, VOC, 0, 0, 7, 7));
+    void keepsTheIndicesOfAllFilesIfThePaletteHasColours() {
+        writeCase("a", TestImages.indexed(2, VOC, 0, 1, 7, 7));
+        writeCase("b", TestImages.indexed(2, VOC, 0, 0, 7, 7));
 
         DatasetSummary.Site site = summary(LabelMapping.NONE);
 
@@ -43,17 +43,17 @@ class LabelReaderTest {
     }
 
     @Test
-    void keepsIndicesAlsoWhereTheFirstFileHasNoColour() {
-        pair("a", TestImages.indexed(2, new int[] {0, 0, 0xFFFFFF}, 0, 0, 2, 2));
-        pair("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFFFFFF}, 0, 1, 2, 2));
+    void keepsIndicesAlsoIfTheFirstFileHasNoColour() {
+        writeCase("a", TestImages.indexed(2, new int[] {0, 0, 0xFFFFFF}, 0, 0, 2, 2));
+        writeCase("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFFFFFF}, 0, 1, 2, 2));
 
         assertThat(summary(LabelMapping.NONE).labelValues()).containsExactly(0, 1, 2);
     }
 
     @Test
-    void takesGreyPalettesForTheirGreys() {
+    void readsGreyPalettesAsGreyValues() {
         // Index 0 is white, 1 black, as converters from GIF write.
-        pair("a", TestImages.indexed(2, new int[] {0xFFFFFF, 0}, 1, 1, 1, 0));
+        writeCase("a", TestImages.indexed(2, new int[] {0xFFFFFF, 0}, 1, 1, 1, 0));
 
         DatasetSummary.Site site = summary(LabelMapping.NONE);
 
@@ -63,8 +63,8 @@ class LabelReaderTest {
 
     @Test
     void refusesPalettesThatShowAnIndexInTwoColours() {
-        pair("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 0, 0));
-        pair("b", TestImages.indexed(2, new int[] {0, 0x00FF00, 0xFF0000}, 0, 0, 1, 0));
+        writeCase("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 0, 0));
+        writeCase("b", TestImages.indexed(2, new int[] {0, 0x00FF00, 0xFF0000}, 0, 0, 1, 0));
 
         refused("Label " + label("b") + " shows index 1 of its palette as #00ff00, but " + label("a")
                 + " shows it as #ff0000. An index is a class and must mean the same in all files: save the site's labels"
@@ -73,19 +73,19 @@ class LabelReaderTest {
 
     /** Some tools store only the colours that a file uses; decoders pad the palette. */
     @Test
-    void takesTheLongestPaletteWhereSomeAreCutShort() {
-        pair("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFF0000, 0xFF0000}, 0, 1, 0, 0));
-        pair("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 2, 0));
+    void takesTheLongestPaletteIfSomeAreCutShort() {
+        writeCase("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFF0000, 0xFF0000}, 0, 1, 0, 0));
+        writeCase("b", TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 0, 1, 2, 0));
 
         assertThat(summary(LabelMapping.NONE).labelValues()).containsExactly(0, 1, 2);
     }
 
     @Test
     void numbersTheColoursOfRgbMasksInAscendingOrder() {
-        pair("a", rgb(0, 0xFA3253, 0x3DF53D, 0));
-        pair("b", rgb(0, 0, 0, 0xFFFFFF));
+        writeCase("a", rgb(0, 0xFA3253, 0x3DF53D, 0));
+        writeCase("b", rgb(0, 0, 0, 0xFFFFFF));
         pairOfGrey("c", 255, 0, 0, 0);
-        pair("d", rgb(0, 0, 0, 0));
+        writeCase("d", rgb(0, 0, 0, 0));
 
         assertThat(reader().colours()).containsExactly("#3df53d", "#fa3253", "#ffffff");
         assertThat(values(label("a"))).containsExactly(0, 2, 1, 0);
@@ -97,7 +97,7 @@ class LabelReaderTest {
 
     @Test
     void takesValuesAndNamesFromALabelMapEvenIfTheSiteHasOnlyWhite() {
-        pair("a", rgb(0, 0xFFFFFF, 0, 0));
+        writeCase("a", rgb(0, 0xFFFFFF, 0, 0));
         TestImages.text(
                 root.resolve("labelmap.txt"),
                 "# label:color_rgb:parts:actions",
@@ -110,7 +110,7 @@ class LabelReaderTest {
         assertThat(ColourTable.in(root.resolve("mercy")).orElseThrow().names())
                 .isEqualTo(Map.of("background", 0, "artery", 1, "vein", 2));
 
-        pair("b", rgb(0, 0xFA3253, 0x010203, 0));
+        writeCase("b", rgb(0, 0xFA3253, 0x010203, 0));
         assertThatThrownBy(() -> values(label("b"))).hasMessageContainingAll("#010203", "ADG-215");
     }
 
@@ -125,7 +125,7 @@ class LabelReaderTest {
 
     @Test
     void refusesAnAntiAliasedColourMask() {
-        pair("a", rgb(IntStream.range(0, 64).map(shade -> shade << 18).toArray()));
+        writeCase("a", rgb(IntStream.range(0, 64).map(shade -> shade << 18).toArray()));
 
         assertThatThrownBy(this::reader).hasMessageContainingAll("anti-aliasing", "ADG-215");
     }
@@ -183,7 +183,7 @@ class LabelReaderTest {
     void warnsOfVoidInPalettesAndThinRims(boolean hasPalette, String row, boolean warns) {
         int[] samples =
                 Arrays.stream(row.split(" ")).mapToInt(Integer::parseInt).toArray();
-        pair(
+        writeCase(
                 "a",
                 hasPalette
                         ? TestImages.indexed(6, Arrays.copyOf(VOC, 256), samples)
@@ -208,7 +208,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void dropsAnAlphaChannelThatSaysNothing() {
+    void dropsAnUninformativeAlphaChannel() {
         TestImages.grey(image("a"), 2, 0, 0, 0, 0);
         TestImages.rgba(label("a"), 2, 0, 0, 0, 255, 0, 0, 0, 255, 9, 9, 9, 255, 0, 0, 0, 255);
 
@@ -242,7 +242,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void takesMasksWithWhiteZeroAsStoredAndSaysSo() {
+    void takesMasksWithWhiteZeroAsStoredAndReportsIt() {
         TestImages.grey(image("a"), 8, new int[16]);
         TiffBytes.of(2, 8, 1, 0b0100_0000, 0).tag(262, 0).write(root.resolve("mercy/labels/a.tif"));
 
@@ -253,7 +253,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void mapsValuesAsToldBeforeTheyAreClasses() {
+    void appliesTheLabelMapBeforeAssigningClasses() {
         pairOfGrey("a", 0, 255, 7, 9);
 
         assertThat(summary(LabelMapping.parse(List.of("255=1", "7-9=2"))).labelValues())
@@ -285,7 +285,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void refusesRulesForASiteThatIsNotThere() {
+    void refusesRulesForASiteThatIsMissing() {
         TestImages.site(root.resolve("mercy"), 1);
 
         assertThatThrownBy(() -> DatasetFolder.open(root).with(LabelMapping.parse(List.of("Mercy:255=1"))))
@@ -294,7 +294,7 @@ class LabelReaderTest {
     }
 
     @Test
-    void refusesWhatIsNoRule() {
+    void refusesAnInvalidRule() {
         assertThatThrownBy(() -> LabelMapping.parse(List.of("255:1")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
@@ -302,7 +302,7 @@ class LabelReaderTest {
                                 + " a range, VALUE=ignore, gaps=ignore or CLASS=unlabelled for what is not annotated, and the prefix SITE: for a single site");
     }
 
-    private void pair(String name, BufferedImage label) {
+    private void writeCase(String name, BufferedImage label) {
         TestImages.grey(image(name), label.getWidth(), new int[label.getWidth() * label.getHeight()]);
         TestImages.write(label(name), label);
     }

@@ -10,7 +10,7 @@ class DistanceTransformTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "1, 40, 2", "40, 1, 2", "17, 23, 1", "17, 23, 9", "24, 24, 200", "31, 19, 589"})
-    void agreesWithTryingEveryPixel(int height, int width, int marks) {
+    void matchesBruteForce(int height, int width, int marks) {
         for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             boolean[] marked = new boolean[height * width];
@@ -20,11 +20,11 @@ class DistanceTransformTest {
 
             assertThat(DistanceTransform.squared(marked, height, width, 1, 1))
                     .as("seed %d", seed)
-                    .isEqualTo(byTryingEveryPixel(marked, width));
+                    .isEqualTo(bruteForce(marked, width));
         }
     }
 
-    private static double[] byTryingEveryPixel(boolean[] marked, int width) {
+    private static double[] bruteForce(boolean[] marked, int width) {
         double[] squared = new double[marked.length];
         for (int p = 0; p < marked.length; p++) {
             double best = Double.POSITIVE_INFINITY;

@@ -45,7 +45,7 @@ class RunViewTest {
             new RunView(RunSettings.DEFAULT.with("steps", 100), List.of(MERCY, new SiteId("st-mary")));
 
     @Test
-    void saysNothingOfWhatItDoesNotKnow() {
+    void omitsUnknownValues() {
         var summary = view.summary(START);
 
         assertThat(summary.state()).isEqualTo("waiting for sites");
@@ -62,7 +62,7 @@ class RunViewTest {
     }
 
     @Test
-    void measuresARoundTripFromTheDrawingOfABatchToItsFolding() {
+    void measuresARoundTripFromGenerationToFolding() {
         view.record(record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
         view.record(record(1, List.of(fold(0, 0.25)), List.of(new BatchId(MERCY, 1))), START.plusMillis(300));
         view.record(record(2, List.of(fold(1, 0.25)), List.of()), START.plusMillis(800));
@@ -90,7 +90,7 @@ class RunViewTest {
     }
 
     @Test
-    void believesNoSiteWhatGeneratorAndTrainerTell() {
+    void ignoresGeneratorAndTrainerEventsFromSites() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new RunEvent("site/mercy", START, 1, "", new Validated(1, 0.99)));
         view.event(new RunEvent("site/mercy", START, 1L << 60, "scored, dice 0.99", new SiteStatus(7, "7", false)));
@@ -104,7 +104,7 @@ class RunViewTest {
     }
 
     @Test
-    void takesANumberThatIsTooLargeToBeDrawnForOneThatIsNotFinite() {
+    void treatsAValueTooLargeToPlotAsNonFinite() {
         view.event(stepped(1, Map.of("mercy", 1e300)));
 
         var column = view.series(List.of("gradientNorm.mercy")).series().get("gradientNorm.mercy");
@@ -113,14 +113,14 @@ class RunViewTest {
     }
 
     @Test
-    void countsDropsByKindNotByTheirSentence() {
+    void countsDropsByKindNotByMessage() {
         view.record(refused(7), START);
 
         assertThat(view.summary(START).sites().get(0).dropped()).containsExactly(Map.entry("stale", 1L));
     }
 
     @Test
-    void tellsARunWithoutStepsForTwoMinutes() {
+    void reportsARunWithoutStepsForTwoMinutes() {
         view.record(record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
         view.record(record(1, List.of(fold(0, 1)), List.of()), START);
 
@@ -131,38 +131,38 @@ class RunViewTest {
     }
 
     @Nested
-    class TellsWhereASiteStands {
+    class ShowsASite {
 
         private String state(Instant now) {
             return view.summary(now).sites().get(0).state();
         }
 
-        private void tell(long step, FoldRecord.Status status, Instant at) {
+        private void publish(long step, FoldRecord.Status status, Instant at) {
             view.record(changed(step, status), at);
         }
 
         @Test
         void byTheJournalEvenIfItsOwnEventsStillCome() {
-            tell(0, FoldRecord.Status.JOINED, START);
-            tell(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
+            publish(0, FoldRecord.Status.JOINED, START);
+            publish(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
             view.event(new RunEvent("site/mercy", START.plusSeconds(61), 0, "started", new SiteStatus(0, "", false)));
 
             assertThat(state(START.plusSeconds(61))).isEqualTo("left");
 
-            tell(2, FoldRecord.Status.JOINED, START.plusSeconds(62));
+            publish(2, FoldRecord.Status.JOINED, START.plusSeconds(62));
             view.record(record(1, List.of(fold(0, 1)), List.of()), START.plusSeconds(63));
             assertThat(state(START.plusSeconds(63))).isEqualTo("active");
         }
 
         @Test
         void thatIsLeftOutOfTheDataSet() {
-            tell(1, FoldRecord.Status.QUARANTINED, START);
+            publish(1, FoldRecord.Status.QUARANTINED, START);
             assertThat(view.summary(START).alerts())
                     .singleElement()
                     .asString()
                     .contains("mercy", "copy alarm", "left out");
 
-            tell(1, FoldRecord.Status.WITHDRAWN, START);
+            publish(1, FoldRecord.Status.WITHDRAWN, START);
             assertThat(view.summary(START).alerts())
                     .singleElement()
                     .asString()
@@ -172,7 +172,7 @@ class RunViewTest {
         @Test
         void thatTheRunWaitsFor() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
-            tell(1, FoldRecord.Status.ABSENT, START);
+            publish(1, FoldRecord.Status.ABSENT, START);
             ofCentre(Alerts.of(Alerts.Kind.STALL, "ADG-309"));
 
             assertThat(view.summary(START).state()).isEqualTo("waiting for sites");
@@ -195,7 +195,7 @@ class RunViewTest {
 
             ofCentre(new SiteChanged(MERCY, new Participation(ParticipationState.JOINED, "")));
             ofCentre(Alerts.of(Alerts.Kind.STALL));
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             assertThat(state(START)).isEqualTo("active");
             assertThat(view.summary(START).alerts()).isEmpty();
         }
@@ -228,18 +228,18 @@ class RunViewTest {
         @Test
         void byItsStatusInTheJournalUntilItJoinsAgain() {
             for (FoldRecord.Status status : FoldRecord.Status.values()) {
-                tell(1, status, START);
+                publish(1, status, START);
                 assertThat(state(START))
                         .isEqualToIgnoringCase(status == FoldRecord.Status.JOINED ? "active" : status.name());
-                tell(2, FoldRecord.Status.JOINED, START);
+                publish(2, FoldRecord.Status.JOINED, START);
                 assertThat(view.summary(START).alerts()).isEmpty();
             }
         }
 
         @Test
         void asSuspendedWithWhatToDo() {
-            tell(0, FoldRecord.Status.JOINED, START);
-            tell(1, FoldRecord.Status.SUSPENDED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
+            publish(1, FoldRecord.Status.SUSPENDED, START);
 
             assertThat(state(START)).isEqualTo("suspended");
             assertThat(view.summary(START).alerts())
@@ -248,7 +248,7 @@ class RunViewTest {
 
         @Test
         void asWithoutAnswerAfterTwoMinutes() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
 
             assertThat(state(START.plusSeconds(119))).isEqualTo("active");
@@ -256,16 +256,16 @@ class RunViewTest {
         }
 
         @Test
-        void asHeardOfWhereItsAnswersAreRefused() {
-            tell(0, FoldRecord.Status.JOINED, START);
+        void asResponsiveIfItsAnswersAreRejected() {
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(refused(7), START.plusSeconds(100));
 
             assertThat(state(START.plusSeconds(200))).isEqualTo("active");
         }
 
         @Test
-        void asWithoutAnswerWhereABatchIsGivenUp() {
-            tell(0, FoldRecord.Status.JOINED, START);
+        void asWithoutAnswerIfABatchIsAbandoned() {
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(refused(-1), START.plusSeconds(100));
 
             assertThat(state(START.plusSeconds(200))).isEqualTo("no answer");
@@ -273,7 +273,7 @@ class RunViewTest {
 
         @Test
         void asFinishedOnceTheRunIs() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(finished(MERCY), START);
 
             assertThat(state(START.plusSeconds(500))).isEqualTo("finished");
@@ -281,7 +281,7 @@ class RunViewTest {
 
         @Test
         void asNotFinishedIfItStoppedAnsweringLongBeforeTheEnd() {
-            tell(0, FoldRecord.Status.JOINED, START);
+            publish(0, FoldRecord.Status.JOINED, START);
             view.record(finished(new SiteId("st-mary")), START.plusSeconds(28 * 60));
 
             assertThat(view.summary(START.plusSeconds(9000)).sites())
@@ -290,7 +290,7 @@ class RunViewTest {
         }
 
         @Test
-        void asActiveWhereTheRecordThatItJoinedWithIsDeleted() {
+        void asActiveIfTheRecordThatItJoinedWithIsDeleted() {
             view.record(record(20, List.of(fold(0, 1)), List.of()), START);
 
             assertThat(state(START)).isEqualTo("active");
@@ -307,7 +307,7 @@ class RunViewTest {
     }
 
     @Test
-    void makesOneLineOfManySites() {
+    void aggregatesManySitesIntoOneLine() {
         view.event(stepped(3, Map.of("a", 1.0, "b", 4.0)));
 
         var all = view.across("adversarialLoss").series().get("adversarialLoss of all sites");

@@ -17,7 +17,7 @@ class MemoryTest {
     private static final long MEBIBYTE = 1 << 20;
 
     @Test
-    void theNeedOfASmallNetworkIsWhatCountingByHandGives() {
+    void theEstimateForASmallNetworkMatchesAManualCount() {
         // One level: 4 × 4 convolution, stride 2, 1 → 1 map, bias (17); 1 → 2, stride 1 (32 + 2 bias),
         // norm (4); 2 → 1 (32 + 1): 88 parameters, the largest tensor 32.
         // Maps of an 8 × 8 input: 64, 16, 2 · 9, 2 · 9 after the norm, 4; with gradients 2 · 120.
@@ -27,16 +27,16 @@ class MemoryTest {
         // with their gradients 2 · 80; all weights, and once more turned.
         var settings = DiscriminatorKind.PATCH.architecture(0, 1, 1, 1);
 
-        MemoryEstimate need = settings.memory(1, 8, 8);
+        MemoryEstimate estimate = settings.memory(1, 8, 8);
 
-        assertThat(need.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
+        assertThat(estimate.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
         // With AVX-512, oneDNN has its own x, ∂L/∂x and y, padded to 16 channels: 40 + 18 + 10 and 16 + 9 + 4 pixels.
         int blocked = NativeLibrary.build().equals("onednn-avx512") ? 16 * (2 * 68 + 29) : 0;
-        assertThat(need.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
+        assertThat(estimate.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
     }
 
     @Test
-    void theNeedGrowsWithTheBatchButTheParametersDoNot() {
+    void theEstimateGrowsWithTheBatchButTheParametersDoNot() {
         MemoryEstimate one = PAPER.memory(1, 256, 256);
         MemoryEstimate two = PAPER.memory(2, 256, 256);
 

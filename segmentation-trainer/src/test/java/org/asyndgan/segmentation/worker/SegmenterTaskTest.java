@@ -76,7 +76,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void takesAllStepsOnceTheReleaseIsWholeAndScoresOnAllPairs() throws IOException {
+    void trainsOnceTheDataSetIsCompleteAndScoresAllCases() throws IOException {
         try (SegmenterTask task = open("state", false)) {
             SyntheticSample last = topic.removeLast();
             assertThat(IntStream.range(0, 4).map(turn -> task.pollOnce())).containsExactly(1, 1, 0, 0);
@@ -127,7 +127,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void comparesWithOwnPairsAndPublishesNothingOfThoseNetworks() {
+    void comparesWithOwnCasesAndPublishesNothingOfThoseNetworks() {
         runToEnd("state", true);
 
         assertThat(result.scores())
@@ -140,7 +140,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void writesTheSameNetworksAfterAKillOrAStopAtAnyTurn() {
+    void writesTheSameNetworksAfterAKillOrAStopAtAnyPoll() {
         int allTurns = runToEnd("quiet", true);
 
         for (int turns = 0; turns < allTurns; turns++) {
@@ -176,8 +176,8 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void repeatsOnlyTrainingsWhosePairsHaveChanged() throws IOException {
-        // A turn for each sample, step and score.
+    void repeatsOnlyTrainingsWhoseCasesHaveChanged() throws IOException {
+        // One poll per sample, step and score.
         assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3 * STEPS + 3);
         assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3);
 
@@ -186,7 +186,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void goesOnWhenASnapshotCannotBeWritten() throws IOException {
+    void continuesWhenASnapshotCannotBeWritten() throws IOException {
         Files.createDirectories(folder.resolve("state/snapshot-000000000001.safetensors.new/in-the-way"));
 
         runToEnd("state", false);
@@ -215,7 +215,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void keepsTrainingPairsOnlyIfAsked() {
+    void keepsTrainingCasesOnlyIfAsked() {
         var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
 
@@ -239,7 +239,7 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void refusesOwnPairsThatAreNotThere() throws IOException {
+    void refusesOwnCasesThatAreMissing() throws IOException {
         Path site = writeSite("north", 1);
         Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null, null);
@@ -328,15 +328,15 @@ class SegmenterTaskTest implements SampleInbox {
                         MaskComparison.NONE));
     }
 
-    private Path writeSite(String name, int pairs) throws IOException {
+    private Path writeSite(String name, int samples) throws IOException {
         Path site = folder.resolve("data").resolve(name);
-        for (int pair = 0; pair < pairs; pair++) {
+        for (int example = 0; example < samples; example++) {
             BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             for (int x = 0; x < SIDE; x++) {
-                picture.getRaster().setSample(x, pair, 0, 255);
+                picture.getRaster().setSample(x, example, 0, 255);
             }
             for (String kind : List.of("images", "labels")) {
-                Path file = Files.createDirectories(site.resolve(kind)).resolve(pair + ".png");
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(example + ".png");
                 ImageIO.write(picture, "png", file.toFile());
             }
         }

@@ -20,7 +20,7 @@ import org.asyndgan.transport.SharedStack;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A client of Confluent's registry that shares no line with ours, in another language, reads our records. */
+/** An independent Schema Registry client in another language reads our records. */
 @Tag("long")
 class OtherLanguageIT {
 
@@ -44,8 +44,8 @@ class OtherLanguageIT {
         var decoded = run(List.of("node", "decode.js", SharedStack.registry().url(), value));
 
         var json = new ObjectMapper();
-        assertThat(decoded.status).as(decoded.said).isZero();
-        assertThat(json.readTree(decoded.said))
+        assertThat(decoded.status).as(decoded.printed).isZero();
+        assertThat(json.readTree(decoded.printed))
                 .isEqualTo(json.readTree(
                         "{\"id\":\"m-1\",\"labels\":{\"size\":64,\"classes\":2,\"data\":{\"type\":\"Buffer\",\"data\":"
                                 + Arrays.toString(labels)
@@ -87,5 +87,5 @@ class OtherLanguageIT {
         return new Ended(process.exitValue(), Files.readString(output));
     }
 
-    private record Ended(int status, String said) {}
+    private record Ended(int status, String printed) {}
 }

@@ -57,7 +57,7 @@ class LoopsIT {
     }
 
     @Test
-    void aGeneratorStoppedForLongerThanRetentionGoesOn() {
+    void aGeneratorStoppedForLongerThanRetentionContinues() {
         trainThreeSteps();
         loop.snapshot();
         sites.values().forEach(site -> until(() -> site.pollOnce() > 0, () -> {}));
@@ -77,7 +77,7 @@ class LoopsIT {
     }
 
     @Test
-    void aSiteKilledAndAwayForLongerThanRetentionGetsBatchesAgain() {
+    void aSiteKilledAndOfflineForLongerThanRetentionGetsBatchesAgain() {
         trainThreeSteps();
         run.deleteAllRecords(run.topics.synthetic(MERCY));
         run.deleteAllRecords(run.topics.gradients(MERCY));
@@ -90,7 +90,7 @@ class LoopsIT {
     }
 
     @Test
-    void aGeneratorKilledAndAwayForLongerThanRetentionBeginsANewEpoch() {
+    void aGeneratorKilledAndOfflineForLongerThanRetentionBeginsANewEpoch() {
         trainThreeSteps();
         SITES.forEach(site -> run.deleteAllRecords(run.topics.gradients(site)));
 
@@ -149,11 +149,11 @@ class LoopsIT {
     }
 
     private void startSite(SiteId site) {
-        List<TrainingSample> pairs = IntStream.range(0, 2)
+        List<TrainingSample> samples = IntStream.range(0, 2)
                 .mapToObj(i -> new TrainingSample(
                         stripes(1, 1, SIZE, SIZE), mask(site, "m", i).labels()))
                 .toList();
-        LocalSite local = run.open(LocalSite.of(SETTINGS, SiteDataset.of(site.slug(), SETTINGS.dataset(), pairs)));
+        LocalSite local = run.open(LocalSite.of(SETTINGS, SiteDataset.of(site.slug(), SETTINGS.dataset(), samples)));
         String session = UUID.randomUUID().toString();
         sites.put(
                 site,
@@ -170,7 +170,7 @@ class LoopsIT {
         sites.get(site).recover();
     }
 
-    /** The clock stands still, so only the first snapshot is saved unasked. */
+    /** The clock is fixed, so only the first snapshot is saved automatically. */
     private SnapshotSchedule snapshots(String worker) {
         var folder = new SnapshotFolder(state.resolve(worker), TrainingIdentity.of(SETTINGS, worker), warning -> {});
         return new SnapshotSchedule(folder, () -> 0, SiteObserver.NONE);

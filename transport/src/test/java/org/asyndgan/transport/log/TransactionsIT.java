@@ -20,12 +20,12 @@ class TransactionsIT {
 
     /** Kafka's producer may otherwise end a transaction before it has sent the record, and call that a success. */
     @Test
-    void askForTheEndOnceTheBrokerHasTheRecords() throws Exception {
+    void commitsOnlyAfterTheRecordsAreAcknowledged() throws Exception {
         BrokerSettings shared = SharedStack.broker();
         var broker = new BrokerSettings(
                 shared.bootstrapServers(),
                 shared.timeout(),
-                Map.of("interceptor.classes", WhatTheWriterDoes.class.getName()));
+                Map.of("interceptor.classes", WriterProbe.class.getName()));
         try (Admin admin = shared.admin("test");
                 var transactions = new Transactions(broker, "writer", 1, List.of())) {
             admin.createTopics(List.of(new NewTopic("answers", 1, (short) 1)))
@@ -35,7 +35,7 @@ class TransactionsIT {
             transactions.commit(answer(), () -> {});
         }
 
-        assertThat(WhatTheWriterDoes.SEEN)
+        assertThat(WriterProbe.SEEN)
                 .hasSize(2)
                 .allSatisfy(methods -> assertThat(methods).contains("commit").doesNotContain("commitTransaction"));
     }
@@ -44,8 +44,8 @@ class TransactionsIT {
         return List.of(new ProducerRecord<>("answers", "answer", new byte[1]));
     }
 
-    /** Looks, while the broker's word for a record is still on its way to the thread that wrote it, what that thread waits in. */
-    public static final class WhatTheWriterDoes implements ProducerInterceptor<String, byte[]> {
+    /** Records where the writing thread waits while an acknowledgement is pending. */
+    public static final class WriterProbe implements ProducerInterceptor<String, byte[]> {
 
         private static final Queue<List<String>> SEEN = new ConcurrentLinkedQueue<>();
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Logs that no longer reach back, and disks that take no snapshot. */
-class ForgettingSimulation {
+/** Expired log records and failing snapshots. */
+class RetentionSimulation {
 
     private static final long STEPS = 25;
     private static final SiteId MERCY = new SiteId("mercy");
@@ -52,10 +52,10 @@ class ForgettingSimulation {
 
     @ParameterizedTest
     @EnumSource(FoldMode.class)
-    void aGeneratorThatWasStoppedForLongerThanTheRetentionGoesOnAndLosesNoStep(FoldMode mode) {
+    void aGeneratorThatWasStoppedForLongerThanTheRetentionContinuesAndLosesNoStep(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode));
         simulated.loop().snapshot();
-        simulated.turnAWhile(() -> {});
+        simulated.pollAWhile(() -> {});
         simulated.siteIds().forEach(site -> expire(simulated.log.of(site).answers));
 
         simulated.startGenerator();
@@ -67,10 +67,10 @@ class ForgettingSimulation {
 
     @ParameterizedTest
     @EnumSource(FoldMode.class)
-    void aSiteThatWasAwayForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
+    void aSiteThatWasOfflineForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode).with("steps", 200));
         simulated.kill(MERCY);
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
         expire(simulated.log.of(MERCY).batches);
         expire(simulated.log.of(MERCY).answers);
         int before = simulated.folded().size();
@@ -108,7 +108,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void theGeneratorGoesOnFromItsSnapshotUnderANewNumber() {
+    void theGeneratorResumesFromItsSnapshotInANewEpoch() {
         runTo13WithASnapshotAt10(RUN);
         List<BatchId> before = simulated.folded();
 
@@ -121,7 +121,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void aSiteWhoseJoiningWasLostJoinsAgainWithTodaysMasksAndNewNumbers() {
+    void aSiteWhoseJoinWasLostRejoinsWithCurrentMasksAndNewSequenceNumbers() {
         create(RUN.with("steps", 40).with("quorum", 1));
         simulated.startSite(MERCY);
         simulated.startGenerator();
@@ -151,14 +151,14 @@ class ForgettingSimulation {
         expire(simulated.log.journal());
 
         simulated.startGenerator();
-        simulated.turnAWhile(simulated.loop()::pollOnce);
+        simulated.pollAWhile(simulated.loop()::pollOnce);
 
         assertThat(simulated.generator().version()).isEqualTo(new GeneratorVersion(1, 13));
         assertThat(simulated.log.journal().all()).isEmpty();
     }
 
     @Test
-    void aGeneratorThatForgotWhatItBeganWithIsToldSo() {
+    void reportsAGeneratorWithOtherInitialWeights() {
         runTo13WithASnapshotAt10(RUN);
         simulated.generateBy(() -> new LinearNetwork(2, 1, 0.3f, -0.1f));
 
@@ -199,7 +199,7 @@ class ForgettingSimulation {
     }
 
     @Test
-    void withoutASnapshotThereIsNothingToGoOnFrom() {
+    void cannotResumeWithoutASnapshot() {
         create(RUN);
         simulated.generatorSnapshots().fill(true);
         simulated.startAll().runTo(3);

@@ -18,8 +18,8 @@ import org.asyndgan.core.protocol.EventData.Stepped;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.transport.link.RunTail;
 
-/** Watches the workers from outside as a person would: by events, logs and HTTP. */
-final class Attendance implements AutoCloseable {
+/** Observes the workers from outside, through events, logs and HTTP. */
+final class WorkerMonitor implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -28,7 +28,7 @@ final class Attendance implements AutoCloseable {
     private final RunTail<RunEvent> events;
     private long step;
 
-    Attendance(ManagedWorkers workers, RunFolder folder) {
+    WorkerMonitor(ManagedWorkers workers, RunFolder folder) {
         this.workers = workers;
         this.folder = folder;
         this.events = workers.events();
@@ -38,7 +38,7 @@ final class Attendance implements AutoCloseable {
         return step;
     }
 
-    /** Waits until the run has come so far. */
+    /** Waits until the run reaches a step. */
     void untilStep(long step) {
         until("step " + step, () -> step() >= step);
     }
@@ -49,12 +49,12 @@ final class Attendance implements AutoCloseable {
                     .as("the test timed out waiting for %s at step %d", what, step)
                     .isFalse();
             workers.requireHealthy();
-            look();
+            readEvents();
         }
     }
 
-    /** Takes in the events that have come. */
-    void look() {
+    /** Reads new events. */
+    void readEvents() {
         events.poll().stream().filter(event -> event.data() instanceof Stepped).forEach(event -> step = event.step());
     }
 
@@ -66,12 +66,12 @@ final class Attendance implements AutoCloseable {
         }
     }
 
-    /** How often a worker's log says something. */
+    /** Counts the occurrences of a text in a worker's log. */
     int count(String role, String what) {
         return log(role).split(java.util.regex.Pattern.quote(what), -1).length - 1;
     }
 
-    /** What a worker answers at a path; its status first. */
+    /** Returns a worker's HTTP status and response for a path. */
     String get(String role, String path) {
         URI at = workers.endpoint(role).orElseThrow().resolve(path);
         try {
