@@ -89,12 +89,12 @@ public final class SoakCommand implements Callable<Integer> {
         TrialResult attacked = Trial.run(stack, run, plan, stop);
         System.out.println(run.settings().name() + ": " + attacked);
         if (run.settings().mode() == FoldMode.ASYNC) {
-            return attacked.isSound();
+            return attacked.hasPassed();
         }
         TrialResult quiet = Trial.run(stack, run.with("name", "undisturbed"), List.of(), stop);
         boolean isEqual = quiet.hashes().equals(attacked.hashes());
         System.out.println("undisturbed: " + quiet);
         System.out.println("sync against undisturbed: hashes " + (isEqual ? "equal" : "NOT EQUAL"));
-        return attacked.isSound() && quiet.isSound() && isEqual;
+        return attacked.hasPassed() && quiet.hasPassed() && isEqual;
     }
 }

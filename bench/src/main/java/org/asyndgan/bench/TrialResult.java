@@ -24,7 +24,7 @@ record TrialResult(
         long network,
         List<String> leaks) {
 
-    boolean isSound() {
+    boolean hasPassed() {
         return audit.finished()
                 && audit.lost() == 0
                 && audit.foldedTwice() == 0

@@ -40,7 +40,7 @@ class KillsIT {
             TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());
             TrialResult quiet = Trial.run(stack, run.with("name", "quiet"), List.of(), new StopSignal());
 
-            assertThat(List.of(quiet, killed)).allMatch(TrialResult::isSound);
+            assertThat(List.of(quiet, killed)).allMatch(TrialResult::hasPassed);
             assertThat(killed.audit().folds()).isEqualTo(2 * STEPS);
             assertThat(killed.recoveries()).isPositive();
             assertThat(killed.replayed()).isPositive();

@@ -37,7 +37,7 @@ class TorchKillsIT {
         try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
             TrialResult result = Trial.run(stack, run, KILLS, new StopSignal());
 
-            assertThat(result).matches(TrialResult::isSound);
+            assertThat(result).matches(TrialResult::hasPassed);
             assertThat(result.recoveries()).isGreaterThanOrEqualTo(2);
             assertThat(result.audit().steps()).isEqualTo(STEPS);
         }

@@ -47,7 +47,8 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
 
     private static void requirePossible(Kind kind, Change change) {
         int min = kind == Kind.LOW_RESOLUTION ? 1 : 0;
-        if (!(change.most() > min && change.most() <= kind.limit) || !(change.share() > 0 && change.share() <= 1)) {
+        if (!(change.magnitude() > min && change.magnitude() <= kind.limit)
+                || !(change.probability() > 0 && change.probability() <= 1)) {
             throw new IllegalArgumentException("The augmentation " + kind.text() + "=" + change
                     + " must be above " + min + " and at most " + kind.limit
                     + ", with a probability above 0 and at most"
@@ -93,15 +94,15 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
     /**
      * The strength of one kind.
      *
-     * @param most the maximum magnitude, in the kind's unit
-     * @param share the probability, in (0, 1]
+     * @param magnitude the maximum, in the kind's unit
+     * @param probability in (0, 1]
      */
-    public record Change(double most, double share) {
+    public record Change(double magnitude, double probability) {
 
         /** Returns text such as {@code 15@0.2}. */
         @Override
         public String toString() {
-            return most + "@" + share;
+            return magnitude + "@" + probability;
         }
     }
 
@@ -229,11 +230,11 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
 
     private boolean isApplied(Kind kind, SplittableRandom random) {
         Change change = changes.get(kind);
-        return change != null && random.nextDouble() < change.share();
+        return change != null && random.nextDouble() < change.probability();
     }
 
     private double magnitude(Kind kind) {
-        return changes.get(kind).most();
+        return changes.get(kind).magnitude();
     }
 
     private double uniform(Kind kind, SplittableRandom random) {

@@ -31,7 +31,7 @@ class SampleAugmentationTest {
     @EnumSource(value = Kind.class, mode = EnumSource.Mode.EXCLUDE, names = "DROP_CHANNEL")
     void augmentsWithTheGivenProbability(Kind kind) {
         Change usual = SampleAugmentation.STRONG.changes().get(kind);
-        var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 0.25)));
+        var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.magnitude(), 0.25)));
         TrainingSample example = example();
         int changed = 0;
         int times = 400;
@@ -52,7 +52,7 @@ class SampleAugmentationTest {
             names = {"ROTATE", "SCALE", "SHIFT", "ELASTIC"})
     void movesImageAndLabelsTogether(Kind kind) {
         Change usual = SampleAugmentation.STRONG.changes().get(kind);
-        var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 1)));
+        var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.magnitude(), 1)));
         for (int seed = 0; seed < 50; seed++) {
             TrainingSample shown = augmentation.of(example(), new SplittableRandom(seed));
             int agree = 0;
@@ -200,19 +200,19 @@ class SampleAugmentationTest {
 
     @ParameterizedTest
     @CsvSource({"rotate, 181.0, 0.2, 180.0", "shift, 0.0, 0.2, 1.0", "shift, NaN, 0.2, 1.0", "blur, 1.0, 1.5, 32.0"})
-    void refusesSettingsThatEraseTheImage(String kind, double max, double share, double limit) {
+    void refusesSettingsThatEraseTheImage(String kind, double max, double probability, double limit) {
         String usual = SampleAugmentation.STRONG
                 .changes()
                 .get(Kind.valueOf(kind.toUpperCase(java.util.Locale.ROOT)))
                 .toString();
 
-        assertThatThrownBy(() -> SampleAugmentation.parse(kind + "=" + max + "@" + share))
+        assertThatThrownBy(() -> SampleAugmentation.parse(kind + "=" + max + "@" + probability))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "The augmentation " + kind + "=" + max + "@" + share + " must be above 0 and at most " + limit
-                                + ", with a probability above 0 and at most 1, such as "
-                                + kind
-                                + "=" + usual);
+                .hasMessage("The augmentation " + kind + "=" + max + "@" + probability + " must be above 0 and at most "
+                        + limit
+                        + ", with a probability above 0 and at most 1, such as "
+                        + kind
+                        + "=" + usual);
     }
 
     /** A bright rectangle, off the middle, whose label is 1. */

@@ -182,9 +182,9 @@ class RoundTripIT {
         assertThat(all).hasSameSizeAs(EventData.class.getPermittedSubclasses());
         for (EventData data : all) {
             if (data instanceof SiteStatus) {
-                assertSound(topics.events(MERCY), new RunEvent("site/mercy", at, number, word, data));
+                assertRoundTrips(topics.events(MERCY), new RunEvent("site/mercy", at, number, word, data));
             } else {
-                assertSound(topics.events(), new RunEvent("generator", at, number, word, data));
+                assertRoundTrips(topics.events(), new RunEvent("generator", at, number, word, data));
             }
         }
     }
