@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param realScore mean of sigmoid(logit) over the real patches, in [0, 1]; depends on real images
  * @param fakeScore mean of sigmoid(logit) over the fake patches, in [0, 1]
  * @param discriminatorSteps the number of gradients that the site has computed, including this one
- * @param computeMillis wall time of this answer's computation, which reveals how many real images took part
+ * @param computeMillis wall time of this answer's computation and copy check, which depends on the real images
  */
 public record SiteReport(
         OptionalDouble discriminatorLoss,

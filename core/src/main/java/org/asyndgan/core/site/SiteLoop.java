@@ -3,7 +3,6 @@ package org.asyndgan.core.site;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -203,25 +202,26 @@ public final class SiteLoop {
         }
         CopyCheck check = copyCheck.get();
         boolean isFirst = check.status() != CopyCheckStatus.ALARM;
-        Optional<CopyCheck.Alarm> alarm = whilePreparing(received.batch(), check::check);
-        if (alarm.isPresent() && check.mode() == CopyCheck.Mode.PAUSE) {
+        // Meanwhile, D computes the part of its step that can still be discarded.
+        Optional<CopyCheck.Alarm> alarm = Overlap.run(
+                "copy-check",
+                () -> check.check(received.batch()),
+                () -> discriminator.prepare(received.batch()),
+                result -> result.ifPresent(raised -> report(raised, received, isFirst)));
+        return alarm.isEmpty() || check.mode() != CopyCheck.Mode.PAUSE;
+    }
+
+    private void report(CopyCheck.Alarm alarm, SiteInbox.Received received, boolean isFirst) {
+        if (copyCheck.orElseThrow().mode() == CopyCheck.Mode.PAUSE) {
             transitionTo(Participation.COPY_ALARM);
-            observer.copyAlarm(alarm.get());
+            observer.copyAlarm(alarm);
             String reason = "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")";
             refuse(received.offset() + 1, new SiteRefusal(received.batch().id(), reason));
             snapshot();
-            return false;
-        }
-        if (alarm.isPresent() && isFirst) {
+        } else if (isFirst) {
             present();
-            observer.copyAlarm(alarm.get());
+            observer.copyAlarm(alarm);
         }
-        return true;
-    }
-
-    /** Checks a batch on another thread while D computes the part of its step that can still be discarded. */
-    private <T> T whilePreparing(SyntheticBatch batch, Function<SyntheticBatch, T> check) {
-        return Overlap.run("copy-check", () -> check.apply(batch), () -> discriminator.prepare(batch));
     }
 
     private void replay(SiteInbox.Delivery next) {
@@ -247,7 +247,9 @@ public final class SiteLoop {
     private void retrain(SiteInbox.Received received) {
         SyntheticBatch batch = received.batch();
         long start = nanoTime.getAsLong();
-        boolean passes = copyCheck.isEmpty() || whilePreparing(batch, copyCheck.get()::passesAgain);
+        boolean passes = copyCheck.isEmpty()
+                || Overlap.run(
+                        "copy-check", () -> copyCheck.get().passesAgain(batch), () -> discriminator.prepare(batch));
         discriminator.pay(batch, /* wasAnswered= */ true);
         SiteAnswer answer = answerOrLeave(batch);
         position = received.offset() + 1;

@@ -3,6 +3,8 @@ package org.asyndgan.core.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Phaser;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -37,5 +39,18 @@ class OverlapTest {
         assertThatThrownBy(() -> Overlap.run("other", failing, () -> {})).isSameAs(exception);
         assertThatThrownBy(() -> Overlap.run("other", () -> "", failing::get)).isSameAs(exception);
         assertThatThrownBy(() -> Overlap.run("other", exhausted, failing::get)).isSameAs(error);
+    }
+
+    @Test
+    void handlesTheResultEvenIfTheForegroundFails() {
+        List<String> handled = new ArrayList<>();
+        Runnable failing = () -> {
+            throw new IllegalStateException();
+        };
+
+        assertThatThrownBy(() -> Overlap.run("test", () -> "alarm", failing, handled::add))
+                .isInstanceOf(IllegalStateException.class);
+
+        assertThat(handled).containsExactly("alarm");
     }
 }

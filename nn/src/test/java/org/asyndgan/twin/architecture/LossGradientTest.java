@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorArchitecture;
-import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.graph.NamedTensors;
 import org.asyndgan.twin.kernel.CounterRandom;
