@@ -37,8 +37,12 @@ class OverlapTest {
         };
 
         assertThatThrownBy(() -> Overlap.run("other", failing, () -> {})).isSameAs(exception);
-        assertThatThrownBy(() -> Overlap.run("other", () -> "", failing::get)).isSameAs(exception);
-        assertThatThrownBy(() -> Overlap.run("other", exhausted, failing::get)).isSameAs(error);
+        assertThatThrownBy(() -> Overlap.run(
+                        "other", () -> "", () -> assertThat(failing.get()).isNotNull()))
+                .isSameAs(exception);
+        assertThatThrownBy(() -> Overlap.run(
+                        "other", exhausted, () -> assertThat(failing.get()).isNotNull()))
+                .isSameAs(error);
     }
 
     @Test
