@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Runs the demo of several checkouts in turn, and prints its times, peak memory and Dice. Linux only.
 
-For AVX2, set DNNL_MAX_CPU_ISA=AVX2 and JDK_JAVA_OPTIONS=-XX:UseAVX=2.
+For AVX2, set DNNL_MAX_CPU_ISA=AVX2 and
+JDK_JAVA_OPTIONS="-XX:UseAVX=2 -Dorg.bytedeco.javacpp.platform.extension=-onednn-avx2".
 """
 import argparse
 import re
