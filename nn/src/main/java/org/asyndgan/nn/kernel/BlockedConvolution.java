@@ -2,6 +2,7 @@ package org.asyndgan.nn.kernel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.asyndgan.nn.kernel.OneDnn.Call;
 import org.bytedeco.dnnl.IntMemoryMap;
@@ -16,15 +17,16 @@ import org.bytedeco.dnnl.primitive_desc_base;
 import org.bytedeco.javacpp.PointerScope;
 
 /**
- * A convolution by oneDNN primitives in the 16-channel blocked layout (nChw16c).
+ * A convolution by oneDNN primitives in a blocked layout: nChw16c with AVX-512, and nChw8c with AVX2.
  *
- * <p>3 × 3 kernels of stride 1 use Winograd's F(4 × 4, 3 × 3) (Lavin and Gray 2016). It needs a quarter of the
+ * <p>With AVX-512, 3 × 3 kernels of stride 1 use Winograd's F(4 × 4, 3 × 3) (Lavin and Gray 2016). It needs a quarter of the
  * multiplications but has about ten times the rounding error: at most 10⁻⁵ of a typical result. Other kernels use
  * direct convolution. Operands are reordered on each call, and channels are padded with zeros to whole blocks.
  */
 final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
-    private static final int BLOCK = 16;
+    private static final Layout LAYOUT = NativeLibrary.usesAvx512() ? Layout.AVX512 : Layout.AVX2;
+    private static final int BLOCK = LAYOUT.channels;
     /** The side length of a Winograd output tile. */
     private static final int TILE = 4;
     /** With fewer tiles, direct convolution is as fast as Winograd. */
@@ -61,7 +63,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             memory dw = OneDnn.staging(workspace, "dw" + of, plan.backwardWeight.diff_weights_desc());
             memory plainWeight = OneDnn.over(operands.weight(), plan.plainWeight);
             loadInput = reorder(operands.input(), x, true);
-            loadWeight = OneDnn.reorder(plainWeight, plan.unpadded(w, format_tag.OIhw16i16o));
+            loadWeight = OneDnn.reorder(plainWeight, plan.unpadded(w, LAYOUT.weight));
             forward = new Call(new convolution_forward(plan.forward))
                     .with(dnnl.DNNL_ARG_SRC, x)
                     .with(dnnl.DNNL_ARG_WEIGHTS, w)
@@ -69,7 +71,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                     .with(dnnl.DNNL_ARG_DST, y);
             storeOutput = reorder(operands.output(), y, false);
             loadOutputGradient = reorder(operands.output(), y, true);
-            loadWeightBackward = OneDnn.reorder(plainWeight, plan.unpadded(wBackward, format_tag.OIhw16o16i));
+            loadWeightBackward = OneDnn.reorder(plainWeight, plan.unpadded(wBackward, LAYOUT.backwardWeight));
             backwardInput = new Call(new convolution_backward_data(plan.backwardInput))
                     .with(dnnl.DNNL_ARG_DIFF_DST, y)
                     .with(dnnl.DNNL_ARG_WEIGHTS, wBackward)
@@ -80,7 +82,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                     .with(dnnl.DNNL_ARG_DIFF_DST, y)
                     .with(dnnl.DNNL_ARG_DIFF_WEIGHTS, dw);
             storeWeightGradient = OneDnn.reorder(
-                    plan.unpadded(dw, format_tag.OIhw16i16o), OneDnn.over(operands.weightGradient(), plan.plainWeight));
+                    plan.unpadded(dw, LAYOUT.weight), OneDnn.over(operands.weightGradient(), plan.plainWeight));
         }
     }
 
@@ -113,10 +115,23 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                         workspace.array(description.get_size() / Float.BYTES).array(), description));
     }
 
-    /** Whether this kernel is used for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
+    /** Whether this kernel is preferred for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
         boolean isSmall = (long) shape.batch() * shape.outputHeight() * shape.outputWidth() <= MAX_PADDED_PIXELS;
         return NativeLibrary.hasBlockedConvolutions() && (shape.inputs() >= BLOCK || isSmall);
+    }
+
+    /**
+     * Whether oneDNN has vectorised code for all three passes; loads the library. Its fallback for other shapes, such
+     * as unequal strides with AVX2, is hundreds of times slower and expects another weight layout.
+     */
+    @SuppressWarnings({"unchecked", "try"}) // PointerScope takes generic varargs, and works by being open.
+    static boolean isVectorised(ConvolutionShape shape) {
+        try (var unused = new PointerScope(memory.desc.class, primitive_desc_base.class)) {
+            var plan = new Plan(shape);
+            return Stream.of(plan.forward, plan.backwardInput, plan.backwardWeight)
+                    .noneMatch(pass -> pass.impl_info_str().getString().startsWith("ref"));
+        }
     }
 
     /**
@@ -146,7 +161,8 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     /** With only one block of input or output channels, Winograd's transforms cost more than they save. */
     private static boolean suitsWinograd(ConvolutionShape shape) {
         Pair padding = shape.padding();
-        return shape.stride().equals(new Pair(1, 1))
+        return LAYOUT == Layout.AVX512
+                && shape.stride().equals(new Pair(1, 1))
                 && shape.kernel().equals(new Pair(3, 3))
                 && Math.min(shape.inputs(), shape.outputs()) > BLOCK
                 && Math.max(padding.down(), padding.across()) <= 1;
@@ -188,6 +204,24 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         scope.close();
     }
 
+    /** The layouts in which a block of channels fills one vector register. */
+    private enum Layout {
+        AVX2(8, format_tag.nChw8c, format_tag.OIhw8i8o, format_tag.OIhw8o8i),
+        AVX512(16, format_tag.nChw16c, format_tag.OIhw16i16o, format_tag.OIhw16o16i);
+
+        final int channels;
+        final format_tag maps;
+        final format_tag weight;
+        final format_tag backwardWeight;
+
+        Layout(int channels, format_tag maps, format_tag weight, format_tag backwardWeight) {
+            this.channels = channels;
+            this.maps = maps;
+            this.weight = weight;
+            this.backwardWeight = backwardWeight;
+        }
+    }
+
     /** The operand layouts and the algorithm of each pass. */
     private static final class Plan {
 
@@ -217,8 +251,8 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             isPadded = shape.inputs() < BLOCK;
             x[1] = Math.max(BLOCK, shape.inputs());
             w[1] = x[1];
-            input = OneDnn.describe(format_tag.nChw16c, x);
-            output = OneDnn.describe(format_tag.nChw16c, y);
+            input = OneDnn.describe(LAYOUT.maps, x);
+            output = OneDnn.describe(LAYOUT.maps, y);
             bias = OneDnn.describe(format_tag.x, shape.outputs());
             anyWeight = OneDnn.describe(format_tag.any, w);
             int ofMaps = suitsWinograd(shape) && tiles(shape) >= MIN_TILES

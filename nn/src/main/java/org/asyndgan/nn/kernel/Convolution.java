@@ -49,7 +49,7 @@ public final class Convolution {
         INDArray dw = packed.map(ColumnsAsChannelsWeight::gradient).orElseGet(() -> parameters.nativeGradient(weight));
         var operands =
                 new ConvolutionKernel.Operands(input, w, bias.map(parameters::nativeValue), output, inputGradient, dw);
-        return BlockedConvolution.fits(shape) && !NativeLibrary.isOnGpu()
+        return BlockedConvolution.fits(shape) && !NativeLibrary.isOnGpu() && BlockedConvolution.isVectorised(shape)
                 ? workspace.own(new BlockedConvolution(workspace, shape, operands))
                 : new Nd4jConvolution(workspace, shape, parameters, weight, packed.isPresent(), operands);
     }

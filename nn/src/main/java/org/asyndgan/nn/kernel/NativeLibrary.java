@@ -58,7 +58,16 @@ public final class NativeLibrary {
 
     /** Whether {@link BlockedConvolution} is available; loads no library. */
     static boolean hasBlockedConvolutions() {
-        return USE_BLOCKED_KERNEL && build().equals("onednn-avx512");
+        return USE_BLOCKED_KERNEL && isLinux() && build().startsWith("onednn-");
+    }
+
+    /** Whether the selected build uses AVX-512; loads no library. */
+    static boolean usesAvx512() {
+        return build().equals("onednn-avx512");
+    }
+
+    private static boolean isLinux() {
+        return System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux");
     }
 
     /** Whether convolutions run on a GPU, in which case their operands are copied to and from the device. */
@@ -96,7 +105,7 @@ public final class NativeLibrary {
     }
 
     private static boolean supportsAvx512() {
-        if (!System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux")) {
+        if (!isLinux()) {
             return false;
         }
         try {

@@ -53,6 +53,8 @@ class ConvolutionTest {
         "2, 40, 16, 18, 3, 1, 0",
         "1, 24, 12, 16, 1, 1, 0",
         "2, 17, 17, 16, 3, 1, 1",
+        "2, 9, 9, 16, 3, 1, 1",
+        "2, 4, 12, 2, 3, 1, 1",
     })
     void agreesWithNestedLoops(int batch, int inputs, int outputs, int size, int kernel, int stride, int padding) {
         var shape = new ConvolutionShape(batch, inputs, outputs, size, size, kernel, stride, padding);
