@@ -135,6 +135,9 @@ class SyntheticVolumesTest {
 
         assertThat(labelsIn(export.path())).hasSize(12).doesNotHaveDuplicates().isSubsetOf(realLabels());
         assertThat(export.nnUNet(export.run())).contains("3d_fullres");
+        assertThat(export.path().resolve("README.md"))
+                .content()
+                .contains("the slices of 12 volumes", "not real anatomy");
     }
 
     @Test
@@ -229,12 +232,16 @@ class SyntheticVolumesTest {
         assertThat(slice.image().at(0)).isEqualTo(-1);
         assertThat(tissueOf(slice)).isBetween(-0.1, 0.6);
         assertThat(slice.image().at(30 * 48 + 20)).isGreaterThan(0.7f);
+        assertThat(out.resolve("README.md"))
+                .content()
+                .contains("the user supplied them", "Body outlines are blends")
+                .doesNotContain("The same holds");
     }
 
     @Test
     void refusesMasksWithOtherClassesOrGeometry() throws IOException {
         assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x / 47 * 3)))
-                .contains("value 3", "ADG-207");
+                .contains("value 3", "--label-map 3=", "ADG-207");
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(20, 20, 3), labels(0))))
                 .contains("spacing", "ADG-716");
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(6, 6, 3), labels(0))))
@@ -244,6 +251,13 @@ class SyntheticVolumesTest {
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 300), labels(0))))
                 .contains("mm apart", "ADG-716");
         assertThat(folder.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void refusesAMaskThatItsSpacingMakesFarShorterOrLongerThanTheRunsVolumes() throws IOException {
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(1, 1, 1), labels(1))))
+                .contains("a depth of 3", "8 to 8 slices", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 9), labels(1)))).contains("a depth of 24", "ADG-716");
     }
 
     @Test

@@ -96,8 +96,8 @@ class WrongInputTest {
 
         assertThat(result)
                 .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")
-                        + " contains the value 7, which is not among the run's label values 0, 255. Every value is a class: use the"
-                        + " same values at every site, or list them all in --image-labels. (ADG-207)"));
+                        + " contains the value 7, which is not among the run's label values 0, 255. Map it to one of"
+                        + " them with --label-map 7=VALUE, or train a run whose --image-labels include it. (ADG-207)"));
     }
 
     @Test

@@ -25,9 +25,11 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * <p>It is read outside the federation, so it names no site.
  *
  * @param first any sample of the data set
+ * @param cases the number of exported volumes or pictures
  * @param scores the scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
+ * @param appendix how {@code generate} made the cases, in Markdown; empty for a run's own data set
  */
-record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) {
+record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScore> scores, String appendix) {
 
     static final String SHARES =
             "The actual share is the site's part of the summed weight of all gradients; it is lower"
@@ -48,6 +50,13 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
     private static final String BODY = " The same holds for the patients' body outlines, where sites shared them."
             + " They are not labelled here, but the images show them.";
 
+    private static final String SUPPLIED_MASKS =
+            "the user supplied them. If they are patients' annotations, anyone who has one can recognise it here.";
+    private static final String BLENDED_BODY =
+            " Body outlines are blends of the sites' patients, and may reveal who took part.";
+    private static final String NO_ANATOMY =
+            "\n\nOutside the labels, the images show generated texture and not real anatomy, because the run had no"
+                    + " reference scans. Intensities there may be implausible.";
     private static final String PROHIBITED =
             """
             - Diagnosis, treatment, or any decision about a person.
@@ -68,7 +77,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                 section("Privacy", privacy()),
                 section("Prohibited uses", PROHIBITED),
                 section("Origin and licence", provenance()),
-                LICENCE);
+                LICENCE + appendix);
     }
 
     private static String section(String title, String body) {
@@ -79,6 +88,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
         SampleOrigin origin = first.origin();
         int side = SyntheticFolder.side(run);
         return first.count() + " synthetic images with their masks, " + side + " x " + side + " pixels."
+                + (run.asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
                 + " The generator was trained for " + first.generatedBy().step()
                 + " steps against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images."
@@ -90,7 +100,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
     }
 
     private String contents() {
-        String geometry = run.dataset().hasVolumes() ? volumes() : pictures();
+        String geometry =
+                run.dataset().hasVolumes() ? volumes() + (run.usesReferences() ? "" : NO_ANATOMY) : pictures();
         return labels() + "\n" + channels() + "\n" + geometry + masks()
                 + "\n\n`samples.bin` holds all samples again, exactly as generated, for `./asyndgan evaluate`.";
     }
@@ -104,11 +115,16 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
     }
 
     private String privacy() {
-        String masks = run.generator().realMasks() ? REAL_MASKS : NEW_MASKS;
-        if (run.image().body()) {
-            masks += BODY;
+        return "- Masks: " + maskPrivacy() + "\n- Images: " + images(first.origin()) + "\n- Copies: "
+                + copies(first.origin());
+    }
+
+    private String maskPrivacy() {
+        boolean areNew = !run.generator().realMasks();
+        if (!areNew && !appendix.isEmpty()) {
+            return SUPPLIED_MASKS + (run.image().body() ? BLENDED_BODY : "");
         }
-        return "- Masks: " + masks + "\n- Images: " + images(first.origin()) + "\n- Copies: " + copies(first.origin());
+        return (areNew ? NEW_MASKS : REAL_MASKS) + (run.image().body() ? BODY : "");
     }
 
     private String provenance() {
@@ -151,7 +167,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
         MaskComparison masks = first.origin().masks();
         return masks.rows().isEmpty()
                 ? ""
-                : "\n\nThe new masks, compared with the real ones:\n\n" + masks.markdown(run::className) + "\n"
+                : "\n\nThe new masks, compared with the real ones. Pieces, holes and contacts are counted per slice,"
+                        + " and a hole is any enclosed class:\n\n" + masks.markdown(run::className) + "\n"
                         + String.join("\n\n", masks.warnings(run::className));
     }
 

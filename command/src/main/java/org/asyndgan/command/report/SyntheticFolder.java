@@ -192,11 +192,8 @@ public record SyntheticFolder(Path path) {
                 FolderTree.remove(partial);
                 AtomicFile.write(origin, file -> Files.writeString(file, identity));
             }
-            describe(
-                    partial,
-                    run,
-                    writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run),
-                    /* hasIgnored= */ false);
+            int cases = writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run);
+            describe(partial, run, cases, /* hasIgnored= */ false);
             try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
                 for (TrainingSample sample : samples.samples()) {
                     out.write(SampleFile.encode(sample));
@@ -204,7 +201,7 @@ public record SyntheticFolder(Path path) {
             }
             Files.writeString(partial.resolve(RUN_FILE), run.toJson());
             Files.writeString(
-                    partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text() + appendix);
+                    partial.resolve("README.md"), new DataCard(run, samples.first(), cases, scores, appendix).text());
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
             throw unwritable(e);

@@ -160,10 +160,10 @@ class SyntheticFolderTest {
         var twoSites = List.of(UNetScore.of("asyndgan", 1, patients), UNetScore.of("real-b", 1, patients));
         var onePatient = List.of(UNetScore.of("asyndgan", 1, Map.of("a", patients.get("a"))));
 
-        assertThat(new DataCard(PICTURES, first, twoSites).text())
+        assertThat(new DataCard(PICTURES, first, 1, twoSites, "").text())
                 .contains("0.706", "withheld")
                 .doesNotContain("0.12", "0.90");
-        assertThat(new DataCard(PICTURES, first, onePatient).text())
+        assertThat(new DataCard(PICTURES, first, 1, onePatient, "").text())
                 .contains("withheld")
                 .doesNotContain("0.12");
     }
@@ -412,7 +412,7 @@ class SyntheticFolderTest {
     }
 
     private static String card(SampleOrigin origin, UNetScore... scores) {
-        return new DataCard(PICTURES, TestSamples.sample(PICTURES, 0, 1, origin), List.of(scores)).text();
+        return new DataCard(PICTURES, TestSamples.sample(PICTURES, 0, 1, origin), 1, List.of(scores), "").text();
     }
 
     private static String card(SyntheticFolder folder) throws IOException {

@@ -1,6 +1,7 @@
 package org.asyndgan.core.generator;
 
 import java.nio.file.Path;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
 
     private static final int MAX_ATTEMPTS = 50;
     private static final int SEARCHED_BODIES = 32;
+    private static final int MAX_DEPTH_RATIO = 2;
 
     /** The search ends at a body that contains this share of the labels, so that cases do not all get the largest. */
     private static final double GOOD_COVERAGE = 0.99;
@@ -76,9 +78,10 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
      * Returns a case with a user's labels. If its style needs a body, it gets that of an example.
      *
      * @param labels at the run's scale, without the body class
-     * @throws CodedException ADG-716 if no body contains the labels
+     * @throws CodedException ADG-716 if the mask is far shorter or longer than the examples, or no body contains the labels
      */
     public Case withLabels(CaseMask labels, int number, Path source) {
+        requireUsualDepth(labels, source);
         int[] order = seed.at("example").at(number).permutation(file.examples().size());
         Style chosen = styleOf(order[0]);
         if (!chosen.hasBodies()) {
@@ -103,6 +106,23 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
                             new BinaryImage(outline.height(), outline.width(), p -> outline.at(p) > 0));
                 }),
                 chosen);
+    }
+
+    /** Finds a wrong slice spacing, such as that of a file that was saved with an identity matrix. */
+    private void requireUsualDepth(CaseMask labels, Path source) {
+        IntSummaryStatistics usual = file.examples().stream()
+                .mapToInt(example -> example.slices().size())
+                .summaryStatistics();
+        boolean isUnusual =
+                labels.depth() * MAX_DEPTH_RATIO < usual.getMin() || labels.depth() > MAX_DEPTH_RATIO * usual.getMax();
+        if (usual.getMax() > 1 && isUnusual) {
+            throw new CodedException(
+                    ErrorCode.MASK_MISFIT,
+                    source + " has a depth of " + labels.depth() + " at the generator's slice spacing of "
+                            + file.run().image().sliceSpacing() + " mm, but the run's volumes have " + usual.getMin()
+                            + " to " + usual.getMax()
+                            + " slices. Correct its spacing, or pad or crop it like the sites' scans.");
+        }
     }
 
     private static Optional<CaseMask> bodyAround(CaseMask labels, List<CaseMask> candidates) {

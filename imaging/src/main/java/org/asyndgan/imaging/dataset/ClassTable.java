@@ -142,8 +142,8 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
                         ErrorCode.UNKNOWN_LABEL_VALUE,
                         "Label " + file + " contains the value " + label.at(p)
                                 + ", which is not among the run's label values "
-                                + this + ". Every value is a class: use the same values at every site, or list them all"
-                                + " in --image-labels.");
+                                + this + ". Map it to one of them with --label-map " + label.at(p)
+                                + "=VALUE, or train a run whose --image-labels include it.");
             }
             return found;
         });

@@ -70,7 +70,7 @@ public final class MaskFolder {
         if (Math.max(ratio, 1 / ratio) > Resize.MAX_STRETCH) {
             throw misfit(
                     file,
-                    "has slices " + grid.sliceSpacing() + " mm apart, but the generator's are " + sliceSpacing
+                    "has slices " + (float) grid.sliceSpacing() + " mm apart, but the generator's are " + sliceSpacing
                             + ". Correct its spacing");
         }
         Map<String, Integer> segments = new HashMap<>();

@@ -157,8 +157,8 @@ class SiteDatasetTest {
                     () -> load(PLAIN),
                     "Label " + root.resolve("labels/a.png")
                             + " contains the value 128, which is not among the run's label"
-                            + " values 0, 255. Every value is a class: use the same values at every site, or list them"
-                            + " all in --image-labels. (ADG-207)");
+                            + " values 0, 255. Map it to one of them with --label-map 128=VALUE, or train a run whose"
+                            + " --image-labels include it. (ADG-207)");
         }
 
         @Test
