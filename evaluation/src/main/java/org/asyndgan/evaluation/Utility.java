@@ -29,6 +29,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     + " patients with foreground and 2 per class, and does not cover the variation between training runs."
                     + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
 
+    private static final String BOTH_LEGEND =
+            " “Both” is pre-trained on the synthetic images and fine-tuned on the site’s own, in the same number of steps.";
     private static final String FEDAVG_LEGEND =
             " fedavg takes all steps at each of the N sites, so it has N times the training of real-all.";
 
@@ -140,7 +142,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     private String legend() {
-        return overall.stream().anyMatch(one -> one.name.equals(TrainingSet.FEDAVG)) ? LEGEND + FEDAVG_LEGEND : LEGEND;
+        boolean hasFedAvg = overall.stream().anyMatch(one -> one.name.equals(TrainingSet.FEDAVG));
+        return LEGEND + (sites.isEmpty() ? "" : BOTH_LEGEND) + (hasFedAvg ? FEDAVG_LEGEND : "");
     }
 
     /** Returns one line per estimate. */

@@ -61,8 +61,8 @@ class ExperimentCommandTest {
         run(0, experiment("--segmentation-steps=1", "--steps=4", "--mode=async", "--folds=2"));
 
         assertThat(folder.resolve("out/utility.csv")).content().contains("mercy,own,6,both,", "mercy,others,6,both,");
-        // 3 + 3 images with 2 views give 4 · 12 synthetic samples, and as many real ones.
-        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,96,");
+        // 3 + 3 images with 2 views give 4 · 12 synthetic samples, and mercy has 6 real ones.
+        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,54,");
         assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"ASYNC\"");
         assertThat(run(1, experiment("--mode=async", "--folds=3")))
                 .contains("folds was 2 and is now 3", "steps was 4 and is now 10000");

@@ -75,8 +75,8 @@ class ExperimentTest {
                         tuple("painted", 32),
                         tuple("syn-all", 32),
                         tuple("asyndgan", 32),
-                        tuple("asyndgan+real-east", 64),
-                        tuple("asyndgan+real-west", 64));
+                        tuple("asyndgan+real-east", 36),
+                        tuple("asyndgan+real-west", 36));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
         assertThat(observer.stages()).hasSize(9 + 3).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html")).content().contains("asyndgan+real-west", "GAN syn-all", "</html>");

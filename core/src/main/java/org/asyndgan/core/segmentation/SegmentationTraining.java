@@ -11,7 +11,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Prefetcher;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
@@ -102,21 +101,24 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk, but it must be thread-safe. */
     public void learnFrom(List<TrainingSample> all) {
-        if (all.isEmpty()) {
-            throw new IllegalArgumentException("There are no samples to train the U-Net on");
-        }
-        var sequence = new TrainingSequence(run, all);
-        sampleCount = all.size();
-        hostPatches = new Prefetcher<>(sequence::augmented, run.segmentation().batchSize());
-        devicePatches = new Prefetcher<>(sequence::forDevice, run.segmentation().batchSize());
+        learnFrom(List.of(), all);
     }
 
-    /** Sets up the paper's "AsynDGAN + real": real samples are repeated to about half the data. A list may be empty. */
+    /**
+     * Pre-trains on the synthetic samples and fine-tunes on the real ones. The share of synthetic samples falls linearly
+     * from 1 to 0 over the first half of the steps, but stays at a half if the real ones lack a class.
+     * If one list is empty, all steps use the other.
+     *
+     * @throws IllegalArgumentException if both are empty
+     */
     public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
-        int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
-        learnFrom(new LazyList<>(
-                synthetic.size() + repeats * real.size(),
-                i -> i < synthetic.size() ? synthetic.get(i) : real.get((i - synthetic.size()) % real.size())));
+        if (synthetic.isEmpty() && real.isEmpty()) {
+            throw new IllegalArgumentException("There are no samples to train the U-Net on");
+        }
+        var sequence = new TrainingSequence(run, synthetic, real);
+        sampleCount = synthetic.size() + real.size();
+        hostPatches = new Prefetcher<>(sequence::augmented, run.segmentation().batchSize());
+        devicePatches = new Prefetcher<>(sequence::forDevice, run.segmentation().batchSize());
     }
 
     /**

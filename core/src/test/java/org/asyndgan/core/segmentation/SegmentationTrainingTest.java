@@ -38,17 +38,43 @@ class SegmentationTrainingTest {
     private static final List<TrainingSample> MISLEADING = List.of(sample(1, 0), sample(0.9f, 0), sample(0.8f, 0));
 
     @Test
-    void showsEverySampleEquallyOftenAndRealOnesAboutHalfOfTheTime() {
-        Map<Float, Integer> shown = new TreeMap<>();
+    void showsEverySampleEquallyOften() {
+        assertThat(shown(RIGHT, List.of()))
+                .isEqualTo(shown(List.of(), RIGHT))
+                .containsExactlyInAnyOrderElementsOf(Collections.nCopies(160, List.of(1f, 0.9f, 0.8f)).stream()
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    @Test
+    void movesFromSyntheticToRealSamplesDuringTheFirstHalf() {
+        List<Float> shown = shown(RIGHT, List.of(sample(0.5f, 1)));
+
+        // Of 120 samples in each of the first two quarters, 30 and 90 are expected to be real.
+        assertThat(Collections.frequency(shown.subList(0, 120), 0.5f)).isBetween(18, 42);
+        assertThat(Collections.frequency(shown.subList(120, 240), 0.5f)).isBetween(78, 102);
+        assertThat(shown.subList(240, 480)).containsOnly(0.5f);
+    }
+
+    @Test
+    void keepsSyntheticSamplesToTheEndIfTheRealOnesLackAClass() {
+        FloatTensor image = sample(0.5f, 1).image();
+        var healthy = new TrainingSample(image, LabelMap.of(2, 2, 2, new byte[4]));
+
+        List<Float> lastQuarter = shown(RIGHT, List.of(healthy)).subList(360, 480);
+
+        assertThat(Collections.frequency(lastQuarter, 0.5f)).isBetween(45, 75);
+    }
+
+    /** Returns the brightness of each sample of a whole training, in order. */
+    private static List<Float> shown(List<TrainingSample> synthetic, List<TrainingSample> real) {
+        List<Float> shown = new ArrayList<>();
         var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
-                .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
+                .forEach(row -> shown.add(input.at(row * 4))));
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
-        training.learnFrom(RIGHT, List.of(sample(0.5f, 1)));
-
+        training.learnFrom(synthetic, real);
         finish(training);
-
-        // 120 steps of 4 are 80 rounds of 3 synthetic samples and 3 times the real one.
-        assertThat(shown).isEqualTo(Map.of(1f, 80, 0.9f, 80, 0.8f, 80, 0.5f, 240));
+        return shown;
     }
 
     @Test
