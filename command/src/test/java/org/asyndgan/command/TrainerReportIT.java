@@ -43,7 +43,7 @@ class TrainerReportIT {
             assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(1);
             assertThat(scores.get(1).get("samples").asInt()).isEqualTo(5);
             assertThat(Files.readString(state.resolve("report.html")))
-                    .contains("asyndgan+real-mercy", "adding the synthetic images to its own", ">synthetic<")
+                    .contains("asyndgan+real-mercy", "pre-training on the synthetic images", ">synthetic<")
                     .doesNotContain("Kafka traffic", "{{");
             assertThat(state.resolve("asyndgan+real-mercy.safetensors")).exists();
             Files.delete(state.resolve("report.html"));

@@ -30,7 +30,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
 
     private static final String BOTH_LEGEND =
-            " “Both” is pre-trained on the synthetic images and fine-tuned on the site’s own, in the same number of steps.";
+            " “Both” is pre-trained on the synthetic images and fine-tuned on the site’s own, or on a mix if it lacks a class.";
     private static final String FEDAVG_LEGEND =
             " fedavg takes all steps at each of the N sites, so it has N times the training of real-all.";
 

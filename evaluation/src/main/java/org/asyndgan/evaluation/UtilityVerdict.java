@@ -74,7 +74,7 @@ final class UtilityVerdict {
         if (added.isEmpty()) {
             return text + ".";
         }
-        return text + "; adding the synthetic images to its own " + outcome(added, "hurts", "helps", "changes nothing")
+        return text + "; pre-training on the synthetic images " + outcome(added, "hurts", "helps", "changes nothing")
                 + ".";
     }
 

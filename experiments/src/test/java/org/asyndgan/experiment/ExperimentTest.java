@@ -64,7 +64,7 @@ class ExperimentTest {
     void trainsOnEverySetOnceAndShowsThemAll() throws IOException {
         List<UNetScore> scores = run("a", 1, "all");
 
-        // 4 of each site's 5 cases train. Beside the 32 synthetic samples, a site's 4 count 8 times.
+        // 4 of each site's 5 cases train.
         assertThat(scores)
                 .extracting(UNetScore::name, UNetScore::samples)
                 .containsExactly(

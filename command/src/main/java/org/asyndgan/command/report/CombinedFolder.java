@@ -45,6 +45,9 @@ public final class CombinedFolder {
             The cases named synthetic_* are described in SYNTHETIC.md. All others are real, with the channels and label \
             values of that description. The real test cases are in imagesTs and labelsTs.
 
+            `evaluate` scores pre-training on the synthetic cases and fine-tuning on the real ones. Training on this \
+            mix can be worse on your own patients.
+
             """;
 
     private final SyntheticFolder synthetic;
