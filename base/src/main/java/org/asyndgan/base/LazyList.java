@@ -41,6 +41,13 @@ public final class LazyList<T> extends AbstractList<T> implements RandomAccess {
         return new LazyList<>(kept.length, i -> list.get(kept[i]));
     }
 
+    /** Returns consecutive views of {@code size} elements; the last may be shorter. */
+    public static <T> List<List<T>> partition(List<T> list, int size) {
+        return IntStream.iterate(0, from -> from < list.size(), from -> from + size)
+                .mapToObj(from -> list.subList(from, Math.min(list.size(), from + size)))
+                .toList();
+    }
+
     @Override
     public T get(int index) {
         return element.apply(Objects.checkIndex(index, size));

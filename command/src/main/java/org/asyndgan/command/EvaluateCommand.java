@@ -14,7 +14,6 @@ import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.report.RunReport;
 import org.asyndgan.command.report.SyntheticFolder;
-import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.evaluation.Comparison;
@@ -139,7 +138,7 @@ public final class EvaluateCommand implements Runnable {
                     .forEach(site -> AnnotationSurvey.requireDeclared(
                             site, run.classTable(), run.image().plane(), warnings.accepted()));
         }
-        return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
+        return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty());
     }
 
     private static List<UNetScore> train(

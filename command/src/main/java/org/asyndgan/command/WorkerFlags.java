@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.SampleAugmentation;
 import org.asyndgan.federation.Kit;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.setting.Flag;
@@ -110,6 +111,9 @@ final class WorkerFlags {
     /** Collects the parsed flags. Throws {@link IllegalArgumentException} if {@code --run-file} is unreadable. */
     WorkerArguments arguments() {
         Map<String, Object> run = new HashMap<>(runFlags.map(RunFlags::given).orElse(Map.of()));
+        Optional.ofNullable(run.get("segmentation.augmentation"))
+                .map(Object::toString)
+                .ifPresent(SampleAugmentation::parse);
         Map<String, Object> flags = new LinkedHashMap<>();
         Optional.ofNullable(run.remove("name")).ifPresent(name -> flags.put("asyndgan.run", name));
         for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {

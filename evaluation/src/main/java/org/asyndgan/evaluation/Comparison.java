@@ -13,7 +13,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.FederatedTraining;
@@ -63,8 +62,7 @@ public final class Comparison {
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
-        var settings =
-                new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
+        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty());
         return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 

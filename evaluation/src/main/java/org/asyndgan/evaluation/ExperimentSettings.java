@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -27,7 +26,6 @@ import org.asyndgan.nn.backend.Engine;
  * @param target label values to score; empty for all except the background
  * @param minObjectSize minimum object size in pixels for the object-level metrics
  * @param epsilon the sites' differential privacy budget, if any
- * @param references the run's reference scans; needed only to train GANs and to paint
  */
 public record ExperimentSettings(
         RunSettings run,
@@ -36,8 +34,7 @@ public record ExperimentSettings(
         List<String> sites,
         List<Integer> target,
         int minObjectSize,
-        Optional<Double> epsilon,
-        References references) {
+        Optional<Double> epsilon) {
 
     /** Fails with ADG-218, ADG-622 or ADG-625 if the sites or the target do not match the data. */
     public ExperimentSettings {
@@ -74,7 +71,7 @@ public record ExperimentSettings(
     }
 
     public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon, references);
+        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon);
     }
 
     /** The number of training samples at the selected sites, counting each view of an image. */

@@ -10,12 +10,10 @@ import org.asyndgan.command.MainOptions;
 import org.asyndgan.command.RunFlags;
 import org.asyndgan.command.WarningOption;
 import org.asyndgan.command.plan.DataSettings;
-import org.asyndgan.command.plan.LocalReferences;
 import org.asyndgan.command.plan.RunForecast;
 import org.asyndgan.command.plan.StepTimes;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.progress.Screen;
-import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorAugmentation;
@@ -117,9 +115,6 @@ public final class ExperimentCommand implements Runnable {
                     + " patients.")
     private Optional<Double> epsilon = Optional.empty();
 
-    @Option(names = "--reference", paramLabel = "DIR", description = References.HELP)
-    private Optional<Path> reference = Optional.empty();
-
     @Option(names = "--threads", paramLabel = "N", description = "Number of compute threads; affects results (1).")
     private int threads = 1;
 
@@ -186,23 +181,20 @@ public final class ExperimentCommand implements Runnable {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
-        RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), summary.profile(), epsilon.isPresent());
-        screen.note(DataSettings.describe(fitted, summary.profile()));
-        ProfileChecks.lostClasses(summary.profile(), fitted.dataset())
-                .forEach(warning -> screen.note(warning.toString()));
+        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), epsilon.isPresent());
+        screen.note(DataSettings.describe(run, summary.profile()));
+        ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());
-        NameCheck.unusedChannels(files, fitted.dataset()).forEach(screen::note);
-        References references = LocalReferences.read(fitted, reference, all, epsilon.isPresent(), screen::note);
-        RunSettings run = references.pinnedIn(fitted);
+        NameCheck.unusedChannels(files, run.dataset()).forEach(screen::note);
         List<ExperimentSettings> splits = new ArrayList<>();
         if (folds.isEmpty()) {
-            splits.add(ofSplit(run, files, summary, references));
+            splits.add(ofSplit(run, files, summary));
         } else {
             for (DatasetFolder fold : CrossValidation.folds(files, folds.get())) {
                 DatasetSummary ofFold = DatasetSummary.of(fold, run.image().plane());
                 // A new split can separate duplicates, or a patient whom two sites share.
                 Inspection.of(fold, ofFold).requireAccepted(warnings.accepted());
-                splits.add(ofSplit(run, fold, ofFold, references));
+                splits.add(ofSplit(run, fold, ofFold));
             }
         }
         if (!flags.isGiven(AUGMENTED)) {
@@ -214,15 +206,14 @@ public final class ExperimentCommand implements Runnable {
         return splits;
     }
 
-    private ExperimentSettings ofSplit(
-            RunSettings run, DatasetFolder files, DatasetSummary summary, References references) {
+    private ExperimentSettings ofSplit(RunSettings run, DatasetFolder files, DatasetSummary summary) {
         if (sizeGroups.isEmpty()) {
-            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon, references);
+            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
         }
         files.sites().forEach(Comparison::requireDisjointPatients);
         DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
         DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
-        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon, references);
+        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon);
     }
 
     private static String forecast(ExperimentSettings settings) {

@@ -14,6 +14,7 @@ import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.evaluation.ExperimentObserver;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -110,7 +111,7 @@ public final class Gaussians {
         Seed weights = new Seed(run.seed()).at("game");
         List<LocalSite> sites = new ArrayList<>();
         for (SiteDataset site : data) {
-            byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.site()));
+            byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(site.site()));
             Network discriminator = DISCRIMINATOR.open(
                     weights.at("site").at(site.site()).at("weights").value());
             sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));

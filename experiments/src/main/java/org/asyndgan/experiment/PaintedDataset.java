@@ -15,8 +15,8 @@ import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.evaluation.TrainingSet;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -35,7 +35,7 @@ final class PaintedDataset {
         Map<SiteId, ClassStatistics> statistics = new TreeMap<>();
         for (SiteDataset images : sites) {
             SiteId site = new SiteId(images.site());
-            SharedMasks shared = SharedMasks.of(run, images, LocalSite.secretOf(run.seed(), site));
+            SharedMasks shared = SharedMasks.of(run, images, SimulatedSecret.of(run.seed(), site));
             masks.put(site, shared.all());
             statistics.put(site, shared.measure(run));
         }

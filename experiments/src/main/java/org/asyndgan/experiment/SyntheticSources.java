@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -17,6 +18,7 @@ import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.evaluation.ExperimentObserver;
 import org.asyndgan.evaluation.ExperimentSettings;
 import org.asyndgan.evaluation.LineChart.Curve;
@@ -70,11 +72,7 @@ final class SyntheticSources {
                 .map(site -> settings.epsilon().isPresent() ? site.withoutBody() : site)
                 .toList();
         return store(
-                TrainingSet.PAINTED,
-                PaintedDataset.of(run, settings.references(), sites),
-                List.of(),
-                Map.of(),
-                observer);
+                TrainingSet.PAINTED, PaintedDataset.of(run, References.NONE, sites), List.of(), Map.of(), observer);
     }
 
     private StoredCase[] trainGan(String gan, String trial, ExperimentObserver observer) {
@@ -118,7 +116,7 @@ final class SyntheticSources {
         List<SiteDataset> sites =
                 settings.siteFolders().stream().map(this::load).toList();
         RunSettings pooled = run.with("batchSize", settings.imagesPerStep());
-        return new InProcessTraining(pooled, settings.references(), List.of(SiteDataset.pooled("all", sites)));
+        return new InProcessTraining(pooled, References.NONE, List.of(SiteDataset.pooled("all", sites)));
     }
 
     private InProcessTraining asyndgan() {
@@ -132,11 +130,11 @@ final class SyntheticSources {
             CopyCheck.of(mode, run, masks, images.get(i).patients())
                     .ifPresent(check -> copyChecks.put(masks.site(), check));
         }
-        return new InProcessTraining(run, settings.references(), CentralGenerator.network(run), sites, copyChecks);
+        return new InProcessTraining(run, References.NONE, CentralGenerator.network(run), sites, copyChecks);
     }
 
     private LocalSite open(SiteDataset images) {
-        byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(images.site()));
+        byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(images.site()));
         List<String> patients = images.patients();
         Optional<PrivacyAccount> account = settings.epsilon()
                 .map(epsilon -> DpSgdSettings.plan(

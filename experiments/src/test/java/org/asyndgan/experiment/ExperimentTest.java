@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -105,7 +104,7 @@ class ExperimentTest {
         TestSites.write(folder.resolve("data"), "north", 8);
         run = run.with("generator.samples", 25);
         var settings = new ExperimentSettings(
-                run, data(), DatasetSummary.of(data()), List.of(), List.of(), 0, Optional.empty(), References.NONE);
+                run, data(), DatasetSummary.of(data()), List.of(), List.of(), 0, Optional.empty());
         var sources = new SyntheticSources(
                 settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()));
 
@@ -234,8 +233,7 @@ class ExperimentTest {
         ImageIO.write(
                 background, "png", folder.resolve("data/west/labels/00.png").toFile());
         List<ExperimentSettings> folds = CrossValidation.folds(data(), 10).stream()
-                .map(fold -> new ExperimentSettings(
-                        run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon, References.NONE))
+                .map(fold -> new ExperimentSettings(run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon))
                 .toList();
         Experiment experiment = new Experiment(folds, List.of(1L), results("a"));
 
@@ -276,8 +274,7 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
-        var settings = new ExperimentSettings(
-                run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon, References.NONE);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon);
         return new Experiment(List.of(settings), Experiment.seeds(run, seeds), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();

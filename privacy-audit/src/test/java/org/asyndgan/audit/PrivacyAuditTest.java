@@ -13,8 +13,8 @@ import org.asyndgan.core.generator.References;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -200,7 +200,7 @@ class PrivacyAuditTest {
     }
 
     private AuditedSite site() {
-        byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
+        byte[] secret = SimulatedSecret.of(1, new SiteId("mercy"));
         SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
         return new AuditedSite(RUN, References.NONE, dataset(), NON_MEMBER_SAMPLES, false, masks, network);
     }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.core.checkpoint.NetworkFile;
-import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.WeightsOrigin;
@@ -32,7 +31,7 @@ class InitialOriginTest {
         Path file = folder.resolve("exported");
         Path state = Files.createDirectory(folder.resolve("state"));
         assertThat(InitialWeights.keptIn(state, "flag", null).origin()).isEmpty();
-        try (Network network = CentralGenerator.network(RUN)) {
+        try (Network network = RUN.generatorNetwork().open(1)) {
             weights(RUN).withOrigin(ORIGIN).writeTo(file);
             InitialWeights.keptIn(state, "flag", file.toString()).assignTo(network.parameters(), "shape");
         }
@@ -54,7 +53,7 @@ class InitialOriginTest {
     }
 
     private static NetworkFile weights(RunSettings run) {
-        try (Network network = CentralGenerator.network(run)) {
+        try (Network network = run.generatorNetwork().open(1)) {
             return NetworkFile.of("generator", run, network.parameters(), Map.of());
         }
     }

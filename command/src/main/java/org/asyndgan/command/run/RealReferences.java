@@ -11,8 +11,8 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.evaluation.Html;
 import org.asyndgan.evaluation.Picture;
 import org.asyndgan.imaging.dataset.CaseMemory;
@@ -35,7 +35,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
                 * CaseMemory.bytesPerSample(run.dataset());
         Map<String, List<TrainingSample>> samples = new TreeMap<>();
         for (SiteDataset site : sites) {
-            SharedMasks masks = SharedMasks.of(whole, site, LocalSite.secretOf(run.seed(), new SiteId(site.site())));
+            SharedMasks masks = SharedMasks.of(whole, site, SimulatedSecret.of(run.seed(), new SiteId(site.site())));
             int count = (int) Math.ceil(masks.count() * Math.min(1, (double) MAX_BYTES / bytes));
             samples.put(
                     site.site(),

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
-import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Split;
@@ -39,7 +39,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
                     .forEach(site -> SiteSecret.write(
                             folder.state(),
                             site,
-                            LocalSite.secretOf(folder.run().seed(), site)));
+                            SimulatedSecret.of(folder.run().seed(), site)));
         }
     }
 

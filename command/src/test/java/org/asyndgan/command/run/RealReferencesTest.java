@@ -17,8 +17,8 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -50,7 +50,7 @@ class RealReferencesTest {
         RealReferences partners = load(data, run);
 
         for (SiteFolder site : data.sites()) {
-            byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
+            byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(site.name()));
             SharedMasks masks = SharedMasks.of(run, data.load(site, run), secret);
             for (SharedMask mask : masks.all()) {
                 FloatTensor mirrored = masks.sample(new MaskUse(mask.id(), 1)).image();

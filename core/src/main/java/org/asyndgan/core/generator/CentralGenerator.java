@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.Snapshot;
@@ -280,13 +281,7 @@ public final class CentralGenerator {
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
     private <T> List<List<T>> inPasses(List<T> batches) {
-        return partition(batches, run.mode() == FoldMode.ASYNC ? 1 : run.rowsPerPass() / run.batchSize());
-    }
-
-    static <T> List<List<T>> partition(List<T> list, int size) {
-        return IntStream.iterate(0, from -> from < list.size(), from -> from + size)
-                .mapToObj(from -> list.subList(from, Math.min(list.size(), from + size)))
-                .toList();
+        return LazyList.partition(batches, run.mode() == FoldMode.ASYNC ? 1 : run.rowsPerPass() / run.batchSize());
     }
 
     /**

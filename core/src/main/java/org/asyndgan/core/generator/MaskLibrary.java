@@ -41,12 +41,6 @@ import org.asyndgan.imaging.image.Resize;
  */
 public final class MaskLibrary {
 
-    /** The budget for the {@link SharedMask#packedBytes} of one site. */
-    public static final long MAX_BYTES_PER_SITE = 4L << 30;
-
-    private static final int MAX_MASKS = 200_000;
-    private static final long MAX_PIXELS = MAX_MASKS * 512L * 512;
-
     /** Room for all fields of a header except the characters of its id. */
     private static final int HEADER_BYTES = 56 + LabelMap.MAX_CLASSES / Byte.SIZE;
 
@@ -69,15 +63,9 @@ public final class MaskLibrary {
         this.symmetry = run.image().symmetry();
     }
 
-    /** The maximum number of masks per site: 200,000 up to 512 x 512 pixels, and as many pixels in larger masks. */
-    public static int maxMasksPerSite(RunSettings run) {
-        return (int) Math.min(
-                MAX_MASKS, MAX_PIXELS / run.image().size() / run.image().size());
-    }
-
     /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
     public static long maxIndexBytes(RunSettings run, int sites) {
-        return 3L * (Integer.BYTES + Long.BYTES) * maxMasksPerSite(run) * sites;
+        return 3L * (Integer.BYTES + Long.BYTES) * SharedMask.maxPerSite(run) * sites;
     }
 
     /**
@@ -260,8 +248,8 @@ public final class MaskLibrary {
             // Gaps count towards the limit on stretching, or a hostile site could multiply both.
             spacing =
                     Math.min(spacing, Resize.MAX_STRETCH * run.image().sliceSpacing() * byIndex.size() / slots.size());
-            volumes.addAll(CentralGenerator.partition(
-                    Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
+            volumes.addAll(
+                    LazyList.partition(Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
         }
         return new LazyList<>(volumes.size(), index -> caseOf(volumes.get(index)));
     }

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
@@ -33,7 +34,7 @@ final class TopicBudgets {
     private final GeneratorObserver observer;
 
     TopicBudgets(RunSettings run, GeneratorInbox inbox, GeneratorOutbox outbox, GeneratorObserver observer) {
-        this.maxMasks = MaskLibrary.maxMasksPerSite(run);
+        this.maxMasks = SharedMask.maxPerSite(run);
         this.inbox = inbox;
         this.outbox = outbox;
         this.observer = observer;
@@ -50,8 +51,8 @@ final class TopicBudgets {
     /** Counts a mask against both of its budgets. */
     void countMask(SiteId site, int packedBytes, long offset) {
         count(site, Source.MASKS, offset);
-        if (maskBytes.merge(site, (long) packedBytes, Long::sum) > MaskLibrary.MAX_BYTES_PER_SITE) {
-            bar(site, Source.MASKS, offset, "exceeds the budget of " + MaskLibrary.MAX_BYTES_PER_SITE + " bytes");
+        if (maskBytes.merge(site, (long) packedBytes, Long::sum) > SharedMask.MAX_BYTES_PER_SITE) {
+            bar(site, Source.MASKS, offset, "exceeds the budget of " + SharedMask.MAX_BYTES_PER_SITE + " bytes");
         }
     }
 

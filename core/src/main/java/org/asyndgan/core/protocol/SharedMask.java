@@ -17,6 +17,12 @@ import org.asyndgan.imaging.image.PackedLabels;
 public record SharedMask(
         SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice, Set<Integer> incomplete) {
 
+    /** The budget for the {@link #packedBytes} of one site. */
+    public static final long MAX_BYTES_PER_SITE = 4L << 30;
+
+    private static final int MAX_MASKS = 200_000;
+    private static final long MAX_PIXELS = MAX_MASKS * 512L * 512;
+
     public SharedMask {
         if (incomplete.stream().anyMatch(k -> k < 1 || k >= labels.classes())) {
             throw new IllegalArgumentException(
@@ -33,6 +39,12 @@ public record SharedMask(
     /** Creates the mask of a picture that is trained on whole. */
     public SharedMask(SiteId site, String id, LabelMap labels) {
         this(site, id, labels, new Crop(0, 0, labels.height()), Optional.empty());
+    }
+
+    /** The maximum number of masks per site: 200,000 up to 512 x 512 pixels, and as many pixels in larger masks. */
+    public static int maxPerSite(RunSettings run) {
+        return (int) Math.min(
+                MAX_MASKS, MAX_PIXELS / run.image().size() / run.image().size());
     }
 
     /** The labels inside the patch. */

@@ -1,9 +1,7 @@
 package org.asyndgan.core.site;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Optional;
-import org.asyndgan.base.Seed;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -17,7 +15,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
 
     /** Creates a simulated site: no differential privacy, and a secret derived from the run's seed. */
     public static LocalSite of(RunSettings run, SiteDataset dataset) {
-        return of(run, dataset, secretOf(run.seed(), new SiteId(dataset.site())), Optional.empty());
+        return of(run, dataset, SimulatedSecret.of(run.seed(), new SiteId(dataset.site())), Optional.empty());
     }
 
     /**
@@ -68,20 +66,8 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
      * <p>A simulated site has no real secret. Its random numbers depend only on the seed, for reproducibility.
      */
     private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
-        String identity = isSimulated(run, site, secret) ? "" : run.toJson();
+        String identity = SimulatedSecret.matches(run, site, secret) ? "" : run.toJson();
         return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    /** Derives 32 bytes for reproducible local runs. Anyone who knows the seed can compute them. */
-    public static byte[] secretOf(long seed, SiteId site) {
-        byte[] secret = new byte[32];
-        new Seed(seed).at(site.slug()).at("secret").random().nextBytes(secret);
-        return secret;
-    }
-
-    /** Returns whether a secret is the publicly computable one that {@link #secretOf} derives. */
-    static boolean isSimulated(RunSettings run, SiteId site, byte[] secret) {
-        return Arrays.equals(secret, secretOf(run.seed(), site));
     }
 
     @Override

@@ -154,7 +154,7 @@ public final class SharedMasks {
     /** Returns the masks that a site shares. Crop positions are secret, so no run seed can single out an image. */
     public static SharedMasks of(RunSettings run, SiteDataset dataset, byte[] secret) {
         SiteId site = new SiteId(dataset.site());
-        long seed = LocalSite.isSimulated(run, site, secret)
+        long seed = SimulatedSecret.matches(run, site, secret)
                 ? run.seed()
                 : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
         Seed windows = new Seed(seed).at(dataset.site()).at("windows");

@@ -9,8 +9,8 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.simulation.TinySites;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -30,7 +30,7 @@ class SegmentationDataTest {
                 "image.channels", List.of("grey:none")));
         SiteFolder site = SiteFolder.open(TinySites.in(root, "mercy").get(0));
         SiteDataset images = SiteDataset.load(site, run.classTable(), run.dataset());
-        byte[] secret = LocalSite.secretOf(run.seed(), new SiteId("mercy"));
+        byte[] secret = SimulatedSecret.of(run.seed(), new SiteId("mercy"));
         List<LabelMap> shared = SharedMasks.of(run, images, secret).all().stream()
                 .map(SharedMask::labels)
                 .toList();

@@ -26,14 +26,14 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.AnswerJournal;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
-import org.asyndgan.core.site.TinySite;
+import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
@@ -125,7 +125,7 @@ public final class SimulatedRun {
     /** Starts a site, or restarts it from its snapshot and the log. */
     public void startSite(SiteId site) {
         LinearNetwork linear = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f).asDiscriminator();
-        byte[] secret = LocalSite.secretOf(3, site);
+        byte[] secret = SimulatedSecret.of(3, site);
         SharedMasks masks = SharedMasks.of(run, datasets.get(site), secret);
         var discriminator = new SiteDiscriminator(
                 run,
@@ -133,7 +133,7 @@ public final class SimulatedRun {
                 new Momentum(linear.parameters()),
                 masks,
                 RealSamples.of(run, masks, new KeyedRandom(secret)),
-                TinySite.WARM_UP,
+                new WarmUp(3, step -> new KeyedRandom(new byte[16]).at("distortion", step)),
                 Optional.ofNullable(accounts.get(site)));
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.siteEnd(site, () -> random.nextInt(3));

@@ -34,7 +34,7 @@ class RealSamplesTest {
     @Test
     void followFromTheStepAndTheSecret() {
         RealSamples other = RealSamples.of(
-                TinySite.RUN.with("batchSize", 12), masks, new KeyedRandom(LocalSite.secretOf(1, TinySite.MERCY)));
+                TinySite.RUN.with("batchSize", 12), masks, new KeyedRandom(SimulatedSecret.of(1, TinySite.MERCY)));
 
         assertThat(images(own(12).at(4)))
                 .isEqualTo(images(own(12).at(4)))
@@ -78,7 +78,7 @@ class RealSamplesTest {
                 SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
 
         assertThat(Stream.of(7, 7, 8)
-                        .map(secret -> SharedMasks.of(run, dataset, LocalSite.secretOf(secret, TinySite.MERCY)))
+                        .map(secret -> SharedMasks.of(run, dataset, SimulatedSecret.of(secret, TinySite.MERCY)))
                         .map(shared ->
                                 shared.all().stream().map(SharedMask::labels).collect(Collectors.toSet()))
                         .distinct())

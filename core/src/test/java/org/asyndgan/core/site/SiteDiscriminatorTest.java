@@ -114,8 +114,8 @@ class SiteDiscriminatorTest {
     void initialWeightsFollowFromTheSecretAndTheRun(@TempDir Path root) {
         RunSettings run = RunSettings.DEFAULT.with("image.size", 16).with("discriminator.width", 4);
         SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 16);
-        byte[] secret = LocalSite.secretOf(99, TinySite.MERCY);
-        byte[] simulated = LocalSite.secretOf(run.seed(), TinySite.MERCY);
+        byte[] secret = SimulatedSecret.of(99, TinySite.MERCY);
+        byte[] simulated = SimulatedSecret.of(run.seed(), TinySite.MERCY);
         RunSettings renamed = run.with("name", "other");
 
         assertThat(initialWeights(run, dataset, secret))

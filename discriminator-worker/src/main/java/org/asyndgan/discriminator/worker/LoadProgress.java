@@ -1,8 +1,8 @@
 package org.asyndgan.discriminator.worker;
 
 import java.time.Duration;
-import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.Scan;
@@ -74,9 +74,9 @@ final class LoadProgress implements InspectedSite.Listener {
             smallest = smallest.min(new SiteImages.CaseSize(file.name(), Math.max(scaled.height(), scaled.width())));
             masks += (long) grid.slices() * run.image().views();
         }
-        if (masks > MaskLibrary.maxMasksPerSite(run)) {
+        if (masks > SharedMask.maxPerSite(run)) {
             throw SettingsException.refused("The site would share at least " + masks
-                    + " masks, but the generator accepts at most " + MaskLibrary.maxMasksPerSite(run)
+                    + " masks, but the generator accepts at most " + SharedMask.maxPerSite(run)
                     + " of this size; use fewer images, or a run with fewer --image-views");
         }
         loaded++;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -175,7 +175,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
     /** Returns the masks that the site would share, with the class statistics if it allows that. */
     SharedMasks shared(SiteProperties properties, byte[] secret) {
         SharedMasks masks = SharedMasks.of(run, dataset, secret);
-        masks.requirePackedBytesAtMost(MaskLibrary.MAX_BYTES_PER_SITE);
+        masks.requirePackedBytesAtMost(SharedMask.MAX_BYTES_PER_SITE);
         if (properties.withholdSliceOrder()) {
             masks = masks.withoutSliceOrder();
         }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SimulatedSecret;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,7 +32,7 @@ class SiteSecretTest {
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void isOwnerOnly() throws IOException {
-        SiteSecret.write(state, MERCY, LocalSite.secretOf(1, MERCY));
+        SiteSecret.write(state, MERCY, SimulatedSecret.of(1, MERCY));
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SiteSecret.file(state, MERCY))))
                 .isEqualTo("rw-------");
@@ -47,11 +47,11 @@ class SiteSecretTest {
 
     @Test
     void derivedOnesDifferBySiteAndSeed() {
-        SiteSecret.write(state, MERCY, LocalSite.secretOf(1, MERCY));
+        SiteSecret.write(state, MERCY, SimulatedSecret.of(1, MERCY));
 
         assertThat(SiteSecret.keptIn(SiteSecret.file(state, MERCY)))
-                .isEqualTo(LocalSite.secretOf(1, MERCY))
-                .isNotEqualTo(LocalSite.secretOf(2, MERCY))
-                .isNotEqualTo(LocalSite.secretOf(1, new SiteId("st-mary")));
+                .isEqualTo(SimulatedSecret.of(1, MERCY))
+                .isNotEqualTo(SimulatedSecret.of(2, MERCY))
+                .isNotEqualTo(SimulatedSecret.of(1, new SiteId("st-mary")));
     }
 }

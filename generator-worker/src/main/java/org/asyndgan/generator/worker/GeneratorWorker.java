@@ -20,7 +20,6 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.segmentation.SampleAugmentation;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.transport.link.GeneratorLink;
@@ -160,7 +159,6 @@ public final class GeneratorWorker implements WorkerRole {
         references = References.forNewRun(requested, properties.referenceFolder());
         RunSettings run = references.pinnedIn(requested);
         run.requireNetworksFit();
-        SampleAugmentation.parse(run.segmentation().augmentation());
         if (properties.initialWeights() != null) {
             try (Network network = CentralGenerator.network(run)) {
                 InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())
