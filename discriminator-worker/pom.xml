@@ -9,11 +9,12 @@
   <description>One site, a Micronaut application</description>
 
   <dependencies>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>worker</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
 
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-http-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.micronaut.test</groupId><artifactId>micronaut-test-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -30,6 +31,21 @@
             <arg>-Amicronaut.processing.module=discriminator-worker</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-test-fixtures</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>../libs/runtime/src/fixtures/java</source>
+                <source>src/fixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -9,7 +9,7 @@
   <description>The central generator, a Micronaut application</description>
 
   <dependencies>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>worker</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
 
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -28,6 +28,20 @@
             <arg>-Amicronaut.processing.module=generator-worker</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-test-fixtures</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>../libs/runtime/src/fixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

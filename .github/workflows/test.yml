@@ -28,8 +28,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - run: ./mvnw -B -ntp -Pquick,dist -pl command -am package
-      - run: ./mvnw -B -ntp -Pquick,dist,torch -pl command -am package
+      - run: ./mvnw -B -ntp -Pquick,dist -pl tools/cli -am package
+      - run: ./mvnw -B -ntp -Pquick,dist,torch -pl tools/cli -am package
       - run: infra/test-archives
       - uses: actions/upload-artifact@v4
-        with: {name: archives, path: command/target/asyndgan-*.tar.gz*}
+        with: {name: archives, path: tools/cli/target/asyndgan-*.tar.gz*}

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.protocol.SyntheticBatch;
 
 /**
  * The synthetic images available to the page: recent batches, and single images from across the run. Not thread-safe.

@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.worker.page.Drawing;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.runtime.page.Drawing;
 
 /**
  * The site's real images, for display on its own page only.

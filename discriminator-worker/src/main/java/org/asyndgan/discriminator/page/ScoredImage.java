@@ -1,7 +1,7 @@
 package org.asyndgan.discriminator.page;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.protocol.MaskUse;
 
 /**
  * A synthetic image with the mask it was generated from.

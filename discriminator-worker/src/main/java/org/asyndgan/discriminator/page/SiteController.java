@@ -23,13 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEvent;
-import org.asyndgan.discriminator.audit.RunReview;
-import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.worker.page.PageFiles;
-import org.asyndgan.worker.page.Series;
-import org.asyndgan.worker.telemetry.WorkerHealth;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.RunReview;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.runtime.page.PageFiles;
+import org.asyndgan.runtime.page.Series;
+import org.asyndgan.runtime.telemetry.WorkerHealth;
 
 /** Serves a site's page and its JSON API. The browser caches no data. */
 @Requires(env = "site")

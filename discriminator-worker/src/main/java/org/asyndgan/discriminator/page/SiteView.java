@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.worker.page.Drawing;
-import org.asyndgan.worker.page.Series;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.page.Drawing;
+import org.asyndgan.runtime.page.Series;
 
 /**
  * The state of the current run for a site's page, in bounded memory.

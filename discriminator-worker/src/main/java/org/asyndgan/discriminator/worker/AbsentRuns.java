@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.protocol.RunSettings;
 
 /** Distinguishes runs that are gone from those that a fault of the registry or the brokers hides for a while. */
 final class AbsentRuns {

@@ -2,9 +2,9 @@ package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.worker.Worker;
-import org.asyndgan.worker.setting.Settings;
-import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.runtime.Worker;
+import org.asyndgan.runtime.setting.Settings;
+import org.asyndgan.runtime.setting.WorkerArguments;
 
 /** Trains one site's discriminator and answers the generator's batches, one run at a time. */
 public final class DiscriminatorWorker {

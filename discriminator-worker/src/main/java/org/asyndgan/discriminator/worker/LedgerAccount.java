@@ -5,16 +5,16 @@ import java.time.InstantSource;
 import java.util.List;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.core.privacy.KeyedRandom;
-import org.asyndgan.core.privacy.LedgerState;
-import org.asyndgan.core.privacy.PrivacyLedger;
-import org.asyndgan.core.privacy.PrivacyPlan;
-import org.asyndgan.core.privacy.SubsampledGaussian;
-import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.DpSgdSettings;
-import org.asyndgan.core.site.InputHashChain;
-import org.asyndgan.core.site.PrivacyAccount;
+import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
+import org.asyndgan.discriminator.algorithm.gradient.InputHashChain;
+import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
+import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
+import org.asyndgan.discriminator.algorithm.privacy.PrivacyLedger;
+import org.asyndgan.discriminator.algorithm.privacy.PrivacyPlan;
+import org.asyndgan.discriminator.algorithm.privacy.SubsampledGaussian;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunSettings;
 
 /** Charges one run's steps to the site's privacy ledger, which spans all runs. */
 final class LedgerAccount implements PrivacyAccount, AutoCloseable {

@@ -1,8 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
 import java.time.Duration;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.Scan;
@@ -12,7 +10,9 @@ import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.CaseFacts;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.worker.setting.SettingsException;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.runtime.setting.SettingsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,7 +6,7 @@ import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
 import jakarta.validation.constraints.Min;
 import java.util.List;
-import org.asyndgan.worker.setting.Flag;
+import org.asyndgan.runtime.setting.Flag;
 
 /** Which runs a site may join, and who approves them. Neither a run file nor a kit can set any of this. */
 @Introspected

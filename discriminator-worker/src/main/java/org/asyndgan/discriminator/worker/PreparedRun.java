@@ -2,9 +2,9 @@ package org.asyndgan.discriminator.worker;
 
 import java.util.List;
 import java.util.Optional;
-import org.asyndgan.core.site.CopyCheck;
-import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.discriminator.audit.MaskExamples;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.approval.MaskExamples;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** What a site derives from all its images for one run. It is kept across reviews and reconnections. Not thread-safe. */

@@ -2,7 +2,7 @@ package org.asyndgan.discriminator.worker;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.asyndgan.core.protocol.ParticipationState;
+import org.asyndgan.protocol.ParticipationState;
 
 /**
  * A cached review, with the counters of the site's history from before the files were read.

@@ -1,15 +1,15 @@
 package org.asyndgan.discriminator.worker;
 
-import static org.asyndgan.core.protocol.ParticipationState.AWAITING_APPROVAL;
-import static org.asyndgan.core.protocol.ParticipationState.DECLINED;
-import static org.asyndgan.core.protocol.ParticipationState.LEFT;
-import static org.asyndgan.core.protocol.ParticipationState.PAUSED;
+import static org.asyndgan.protocol.ParticipationState.AWAITING_APPROVAL;
+import static org.asyndgan.protocol.ParticipationState.DECLINED;
+import static org.asyndgan.protocol.ParticipationState.LEFT;
+import static org.asyndgan.protocol.ParticipationState.PAUSED;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.asyndgan.core.protocol.Participation;
-import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.protocol.Participation;
 
 /**
  * Everything that determines a site's state in one open run. {@link #decide} is a pure function of it.

@@ -2,10 +2,10 @@ package org.asyndgan.discriminator.worker;
 
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEvent;
-import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.protocol.RunSettings;
 
 /** Records in the audit log how much a site has sent in one run, across restarts. */
 final class SentCounts {

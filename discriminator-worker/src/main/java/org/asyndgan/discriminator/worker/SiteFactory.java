@@ -3,9 +3,9 @@ package org.asyndgan.discriminator.worker;
 import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
-import org.asyndgan.discriminator.audit.AuditLog;
-import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.worker.setting.WorkerProperties;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.runtime.setting.WorkerProperties;
 
 @Factory
 final class SiteFactory {

@@ -12,11 +12,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.CopyCheck;
-import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
-import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.setting.Settings;
 
 /**
  * The runs that a site may join: allowed values for run settings, and a minimum number of patients.

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.core.protocol.CopyCheckStatus;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.imaging.dataset.WarningCode;
-import org.asyndgan.worker.setting.Flag;
-import org.asyndgan.worker.setting.Settings;
-import org.asyndgan.worker.setting.SettingsException;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.setting.Flag;
+import org.asyndgan.runtime.setting.Settings;
+import org.asyndgan.runtime.setting.SettingsException;
 
 /** A site's local settings. They are not part of the run file, and a kit may set only the name. */
 @Introspected

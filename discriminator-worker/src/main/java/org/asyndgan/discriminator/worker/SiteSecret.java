@@ -10,7 +10,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.protocol.SiteId;
 
 /**
  * 32 random bytes in a file that only its owner may read.

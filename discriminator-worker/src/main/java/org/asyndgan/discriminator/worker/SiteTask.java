@@ -2,10 +2,10 @@ package org.asyndgan.discriminator.worker;
 
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.core.protocol.ParticipationState;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.SiteLoop;
-import org.asyndgan.worker.RunTask;
+import org.asyndgan.discriminator.algorithm.SiteLoop;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.RunTask;
 
 /** Runs a site's loop while the site is joined. Any other state ends the task; rejoining opens a new one. */
 final class SiteTask implements RunTask {

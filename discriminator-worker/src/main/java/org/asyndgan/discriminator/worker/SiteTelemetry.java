@@ -10,17 +10,17 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.core.protocol.EventData.SiteStatus;
-import org.asyndgan.core.protocol.Participation;
-import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.protocol.SiteGradient;
-import org.asyndgan.core.protocol.SiteReport;
-import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.CopyCheck;
-import org.asyndgan.core.site.SiteObserver;
+import org.asyndgan.discriminator.algorithm.SiteObserver;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.page.SiteView;
-import org.asyndgan.worker.telemetry.EventType;
-import org.asyndgan.worker.telemetry.Telemetry;
+import org.asyndgan.protocol.EventData.SiteStatus;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.telemetry.EventType;
+import org.asyndgan.runtime.telemetry.Telemetry;
 
 /**
  * Reports a site's activity. The log and the page are local and show everything. Events leave the site and have no

@@ -12,9 +12,9 @@ import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEvent;
-import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.GeneratorVersion;
-import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.Test;
 
 class SiteViewTest {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.runtime.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

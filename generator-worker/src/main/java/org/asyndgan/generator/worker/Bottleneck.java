@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.protocol.SiteId;
 
 /**
  * Measures how much each site slows the run down, and names the site that limits it. Not thread-safe.

@@ -6,8 +6,8 @@ import io.micronaut.core.annotation.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.asyndgan.core.generator.References;
-import org.asyndgan.worker.setting.Flag;
+import org.asyndgan.generator.algorithm.image.References;
+import org.asyndgan.runtime.setting.Flag;
 
 /** Settings local to the generator. They are not published to the sites. */
 @Introspected

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.asyndgan.core.generator.CentralGenerator;
-import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
 class GeneratorMemoryTest {

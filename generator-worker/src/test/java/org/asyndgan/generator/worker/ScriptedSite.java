@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.asyndgan.core.protocol.CopyCheckStatus;
-import org.asyndgan.core.protocol.Participation;
-import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteGradient;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteReport;
-import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.transport.link.SiteLink;
-import org.asyndgan.worker.RunContext;
-import org.asyndgan.worker.RunTask;
-import org.asyndgan.worker.WorkerRole;
+import org.asyndgan.kafka.link.SiteLink;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.protocol.port.SiteInbox;
+import org.asyndgan.runtime.RunContext;
+import org.asyndgan.runtime.RunTask;
+import org.asyndgan.runtime.WorkerRole;
 
 /** A site's worker without a discriminator: it answers each batch with the batch's own images, and notes its life cycle. */
 final class ScriptedSite implements WorkerRole {

@@ -18,10 +18,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.core.checkpoint.NetworkFile;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.segmentation.SampleAugmentation;
-import org.asyndgan.core.segmentation.Segmenter;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Fit;
@@ -34,6 +30,10 @@ import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.segmentation.algorithm.SampleAugmentation;
+import org.asyndgan.segmentation.algorithm.Segmenter;
 
 /**
  * Segments pictures and volumes with a trained network.

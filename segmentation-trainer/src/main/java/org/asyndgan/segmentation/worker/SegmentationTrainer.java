@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.SampleInbox;
-import org.asyndgan.transport.link.RunCatalog;
-import org.asyndgan.transport.link.RunTail;
-import org.asyndgan.worker.RunContext;
-import org.asyndgan.worker.RunTask;
-import org.asyndgan.worker.Worker;
-import org.asyndgan.worker.WorkerRole;
-import org.asyndgan.worker.setting.SettingsException;
-import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.kafka.link.RunCatalog;
+import org.asyndgan.kafka.link.RunTail;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.runtime.RunContext;
+import org.asyndgan.runtime.RunTask;
+import org.asyndgan.runtime.Worker;
+import org.asyndgan.runtime.WorkerRole;
+import org.asyndgan.runtime.setting.SettingsException;
+import org.asyndgan.runtime.setting.WorkerArguments;
+import org.asyndgan.segmentation.algorithm.SampleInbox;
 
 /** The worker that trains a U-Net on a run's synthetic data set and evaluates it on real cases. */
 @Singleton
@@ -29,7 +29,7 @@ public final class SegmentationTrainer implements WorkerRole {
     /** File in the state folder with the U-Net trained on synthetic data. */
     public static final String NETWORK_FILE = "network.safetensors";
 
-    /** File with the {@link org.asyndgan.core.segmentation.UNetScore} of the U-Net trained on synthetic data, written after the network file. */
+    /** File with the {@link org.asyndgan.segmentation.algorithm.UNetScore} of the U-Net trained on synthetic data, written after the network file. */
     public static final String SCORE_FILE = "score.json";
 
     private final SegmenterProperties properties;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.WarningCode;
-import org.asyndgan.worker.setting.Flag;
-import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.runtime.setting.Flag;
+import org.asyndgan.runtime.setting.Settings;
 
 /** Settings local to the segmentation trainer. The network and training settings come from the run file. */
 @Introspected

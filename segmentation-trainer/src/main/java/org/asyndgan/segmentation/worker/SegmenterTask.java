@@ -15,24 +15,24 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.core.checkpoint.NetworkFile;
-import org.asyndgan.core.checkpoint.SnapshotFolder;
-import org.asyndgan.core.checkpoint.SnapshotSchedule;
-import org.asyndgan.core.checkpoint.TrainingIdentity;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.SampleFile;
-import org.asyndgan.core.segmentation.SampleInbox;
-import org.asyndgan.core.segmentation.SegmentationData;
-import org.asyndgan.core.segmentation.SegmentationTraining;
-import org.asyndgan.core.segmentation.TestSet;
-import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.worker.InitialWeights;
-import org.asyndgan.worker.RunTask;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.runtime.InitialWeights;
+import org.asyndgan.runtime.RunTask;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.checkpoint.TrainingIdentity;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.SampleInbox;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.UNetScore;
 
 /**
  * Collects a run's final synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.

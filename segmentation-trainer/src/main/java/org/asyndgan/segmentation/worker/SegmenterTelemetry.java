@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
-import org.asyndgan.core.checkpoint.SnapshotSchedule;
-import org.asyndgan.core.protocol.EventData.Score;
-import org.asyndgan.core.protocol.EventData.Scored;
-import org.asyndgan.core.protocol.EventData.Trained;
-import org.asyndgan.core.protocol.EventData.Validated;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.segmentation.SegmentationData;
-import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.imaging.metric.SegmentationScore;
-import org.asyndgan.worker.telemetry.EventType;
-import org.asyndgan.worker.telemetry.Pace;
-import org.asyndgan.worker.telemetry.Telemetry;
+import org.asyndgan.protocol.EventData.Score;
+import org.asyndgan.protocol.EventData.Scored;
+import org.asyndgan.protocol.EventData.Trained;
+import org.asyndgan.protocol.EventData.Validated;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.telemetry.EventType;
+import org.asyndgan.runtime.telemetry.Pace;
+import org.asyndgan.runtime.telemetry.Telemetry;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 
 /** Defines and emits the trainer's events. Events of U-Nets trained on real cases go only to the log and /health. */
 final class SegmenterTelemetry implements SnapshotSchedule.Observer {

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.UNetScore;
 
 /**
  * The input for a report, available once all U-Nets have been evaluated.

@@ -1,7 +1,0 @@
-/**
- * Executes a run on this machine: broker, registry, workers as child processes, and the baselines.
- *
- * <p>Start with {@link org.asyndgan.command.run.LocalRun}. {@code ManagedWorkers} starts and stops the processes, and
- * {@code RunRecorder} collects the data for the report.
- */
-package org.asyndgan.command.run;

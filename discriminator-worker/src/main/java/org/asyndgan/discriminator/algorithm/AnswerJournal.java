@@ -1,0 +1,259 @@
+package org.asyndgan.discriminator.algorithm;
+
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.discriminator.algorithm.gradient.InputHashChain;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.port.SiteInbox;
+
+/**
+ * The site's own write-ahead record of what it has answered in a run.
+ *
+ * <p>After a reconnection a site restores a snapshot and replays the log, which the centre controls. This journal says
+ * which batches that replay must contain, so the centre cannot make the site answer twice from the same weights.
+ *
+ * <p>The file has a header and a ring of the latest gradients' offsets and hashes. It is allocated once and overwritten
+ * in place, which also works on a full disk. Each change is durable when its method returns; otherwise the method throws
+ * ADG-403. Not thread-safe.
+ */
+public final class AnswerJournal {
+
+    /** Far more gradients than a site sends between two snapshots. */
+    private static final int MAX_ENTRIES = 1 << 16;
+
+    private static final int HASH_BYTES = 16;
+    private static final int ENTRY_BYTES = Long.BYTES + HASH_BYTES;
+
+    private final Optional<Path> file;
+    private final String engine;
+    private final int capacity;
+    private final ByteBuffer entries;
+    private Header header = Header.EMPTY;
+
+    private AnswerJournal(Optional<Path> file, RunSettings run, String engine) {
+        this.file = file;
+        this.engine = engine;
+        this.capacity = (int) Math.min(MAX_ENTRIES, SiteDiscriminator.maxAnswers(run));
+        this.entries = ByteBuffer.allocate(capacity * ENTRY_BYTES);
+    }
+
+    /** Returns a journal for a site whose process never restarts. */
+    public static AnswerJournal inMemory(RunSettings run) {
+        return new AnswerJournal(Optional.empty(), run, "");
+    }
+
+    /**
+     * Opens a run's journal, or creates an empty one.
+     *
+     * @param engine identifies what determines the rounding of gradients: engine, processor and threads
+     * @throws CodedException ADG-403 if the file is damaged or cannot be read or created
+     */
+    public static AnswerJournal open(Path file, RunSettings run, String engine) {
+        AnswerJournal journal = new AnswerJournal(Optional.of(file), run, engine);
+        if (!Files.exists(file)) {
+            try {
+                AtomicFile.writePrivate(file, Arrays.copyOf(Header.EMPTY.bytes(), journal.fileBytes()));
+            } catch (IOException e) {
+                throw unusable(file, e);
+            }
+        }
+        journal.withLock(journal::read);
+        return journal;
+    }
+
+    /** Takes over the file. An older worker with the same state folder gets ADG-121 at its next answer. */
+    void claim() {
+        withLock(channel -> {
+            read(channel);
+            header = header.withNextOwner();
+            write(channel, 0, header.bytes());
+        });
+    }
+
+    /** Returns the number of gradients sent so far. */
+    public long count() {
+        return header.count();
+    }
+
+    /** The discriminator's optimiser steps at the latest gradient. */
+    long steps() {
+        return header.steps();
+    }
+
+    /** The offset after the latest record that was answered or refused. */
+    long position() {
+        return header.position();
+    }
+
+    /**
+     * Whether the last answer in the log may have this position. Crashes may have lost the latest answers, and retention
+     * may have deleted all of them.
+     */
+    boolean agreesWith(long loggedPosition) {
+        return loggedPosition == 0 || (loggedPosition >= header.acknowledged() && loggedPosition <= header.position());
+    }
+
+    /** Whether all gradients after the first {@code answers} are still recorded, and were computed on this engine. */
+    boolean canReplayAfter(long answers) {
+        return header.count() - answers <= capacity && header.engineHash() == engine.hashCode();
+    }
+
+    /** The offset of the batch that was answered after the first {@code answers}. */
+    long offsetAfter(long answers) {
+        return entries.getLong(slot(answers));
+    }
+
+    /** Whether this batch was answered after the first {@code answers}, by a discriminator with this many steps. */
+    boolean contains(long answers, long steps, SiteInbox.Received received) {
+        return entries.slice(slot(answers), ENTRY_BYTES).equals(ByteBuffer.wrap(entry(steps, received)));
+    }
+
+    /** Records a gradient before it is sent, with the discriminator's steps before and after it. */
+    void addGradient(SiteInbox.Received received, long stepsBefore, long stepsAfter, long acknowledged) {
+        entries.put(slot(header.count()), entry(stepsBefore, received));
+        save(new Header(
+                header.owner(),
+                header.count() + 1,
+                stepsAfter,
+                received.offset() + 1,
+                acknowledged,
+                engine.hashCode()));
+    }
+
+    /**
+     * Records a refusal before it is sent.
+     *
+     * @param answers the discriminator's count of gradients, which exceeds the journal's if the file was lost
+     */
+    void addRefusal(long position, long answers, long acknowledged) {
+        save(new Header(
+                header.owner(),
+                Math.max(header.count(), answers),
+                header.steps(),
+                position,
+                acknowledged,
+                header.engineHash()));
+    }
+
+    private byte[] entry(long steps, SiteInbox.Received received) {
+        InputHashChain hash =
+                InputHashChain.beginning(engine, Long.toString(steps)).then(received.batch());
+        return ByteBuffer.allocate(ENTRY_BYTES)
+                .putLong(received.offset())
+                .put(hash.bytes(), 0, HASH_BYTES)
+                .array();
+    }
+
+    private int slot(long answers) {
+        return (int) (answers % capacity) * ENTRY_BYTES;
+    }
+
+    private int fileBytes() {
+        return Header.BYTES + entries.capacity();
+    }
+
+    private void save(Header next) {
+        int slot = slot(header.count());
+        withLock(channel -> {
+            if (!Header.read(channel).equals(header)) {
+                throw new CodedException(
+                        ErrorCode.WORKER_FENCED,
+                        "A newer worker uses this site's state folder, so this one exits. Run only one worker per site.");
+            }
+            write(channel, Header.BYTES + slot, Arrays.copyOfRange(entries.array(), slot, slot + ENTRY_BYTES));
+            write(channel, 0, next.bytes());
+            channel.force(false);
+        });
+        header = next;
+    }
+
+    private void read(FileChannel channel) throws IOException {
+        if (channel.size() != fileBytes()) {
+            throw new IOException("it has the wrong size");
+        }
+        header = Header.read(channel);
+        entries.put(0, Channels.newInputStream(channel).readAllBytes());
+    }
+
+    private static void write(FileChannel channel, int position, byte[] bytes) throws IOException {
+        Channels.newOutputStream(channel.position(position)).write(bytes);
+    }
+
+    private void withLock(FileAction action) {
+        if (file.isEmpty()) {
+            return;
+        }
+        // A file lock excludes only other processes.
+        synchronized (AnswerJournal.class) {
+            try (FileChannel channel = FileChannel.open(file.get(), READ, WRITE)) {
+                channel.lock();
+                action.accept(channel);
+            } catch (IOException e) {
+                throw unusable(file.get(), e);
+            }
+        }
+    }
+
+    private static CodedException unusable(Path file, IOException e) {
+        return new CodedException(
+                ErrorCode.ANSWER_JOURNAL_UNUSABLE,
+                "The answer journal " + file + " cannot be used (" + FileErrors.reason(e)
+                        + "), so the site cannot send gradients. Free space and make the state folder writable; if the"
+                        + " file is damaged, decline the run.",
+                e);
+    }
+
+    private interface FileAction {
+        void accept(FileChannel channel) throws IOException;
+    }
+
+    /**
+     * The start of the file, followed by its checksum. It fits into one disk sector.
+     *
+     * @param owner the number of claims so far
+     * @param acknowledged the position of the last answer that the brokers had stored when this header was written
+     */
+    private record Header(long owner, long count, long steps, long position, long acknowledged, long engineHash) {
+
+        static final int BYTES = 7 * Long.BYTES;
+        static final Header EMPTY = new Header(0, 0, 0, 0, 0, 0);
+
+        static Header read(FileChannel channel) throws IOException {
+            byte[] bytes = Channels.newInputStream(channel).readNBytes(BYTES);
+            ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(bytes, BYTES));
+            var header = new Header(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+            if (!Arrays.equals(header.bytes(), bytes)) {
+                throw new IOException("its checksum is wrong");
+            }
+            return header;
+        }
+
+        Header withNextOwner() {
+            return new Header(owner + 1, count, steps, position, acknowledged, engineHash);
+        }
+
+        byte[] bytes() {
+            ByteBuffer out = ByteBuffer.allocate(BYTES);
+            out.putLong(owner).putLong(count).putLong(steps);
+            out.putLong(position).putLong(acknowledged).putLong(engineHash);
+            CRC32 checksum = new CRC32();
+            checksum.update(out.array(), 0, out.position());
+            return out.putLong(checksum.getValue()).array();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package org.asyndgan.discriminator.algorithm;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
+import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+
+/** A site in one run, built from the run's settings and the site's data. Closing it closes the network. */
+public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator discriminator) implements AutoCloseable {
+
+    /** Creates a simulated site: no differential privacy, and a secret derived from the run's seed. */
+    public static LocalSite of(RunSettings run, SiteDataset dataset) {
+        return of(run, dataset, SimulatedSecret.of(run.seed(), new SiteId(dataset.site())), Optional.empty());
+    }
+
+    /**
+     * Creates a site with the run's discriminator network.
+     *
+     * @param dataset read with the run's image settings, without augmentation
+     * @param secret at least 16 bytes; determines mask ids, initial weights and the choice of real samples
+     * @param account the site's differential privacy account, if any
+     */
+    public static LocalSite of(RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
+        return of(run, shared(run, dataset, secret, account), secret, account);
+    }
+
+    /** Creates a site that shares exactly these masks and their statistics. */
+    public static LocalSite of(RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account) {
+        long weights = keyedRandomOf(run, masks.site(), secret)
+                .at("initial weights", 0)
+                .nextLong();
+        return assemble(run, masks, secret, account, run.discriminatorNetwork().open(weights));
+    }
+
+    /** Creates a site with a custom network. Under differential privacy it must not have seen the site's images. */
+    public static LocalSite of(
+            RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account, Network network) {
+        return assemble(run, shared(run, dataset, secret, account), secret, account, network);
+    }
+
+    /** Body masks and class statistics are derived from the images, and differential privacy does not cover them. */
+    private static SharedMasks shared(
+            RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
+        return account.isPresent()
+                ? SharedMasks.of(run, dataset.withoutBody(), secret)
+                : SharedMasks.of(run, dataset, secret).withStatistics(run);
+    }
+
+    private static LocalSite assemble(
+            RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account, Network network) {
+        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+        KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
+        RealSamples real = RealSamples.of(run, masks, keyedRandom);
+        WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
+        return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, real, warmUp, account));
+    }
+
+    /**
+     * Derives a run's secret random generator. A run file has one {@link AnswerJournal}, so streams never repeat.
+     *
+     * <p>A simulated site has no real secret. Its random numbers depend only on the seed, for reproducibility.
+     */
+    private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
+        String identity = SimulatedSecret.matches(run, site, secret) ? "" : run.toJson();
+        return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+}

@@ -1,0 +1,413 @@
+package org.asyndgan.discriminator.algorithm;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.LogLostException;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.SiteAnswer;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteRefusal;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.protocol.port.SiteInbox;
+import org.asyndgan.protocol.port.SiteOutbox;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+
+/**
+ * A site's duty cycle: reads synthetic batches and sends one answer for each. Not thread-safe.
+ *
+ * <p>The centre controls the log, including its offsets, so the loop trusts only its {@link AnswerJournal}:
+ *
+ * <ul>
+ *   <li>A gradient is sent only after its batch has passed the copy check and is in the journal.
+ *   <li>After a restart the loop restores its latest snapshot and replays exactly the batches in the journal.
+ *   <li>If it cannot replay them, D warms up again, so that no weights answer two different batches.
+ *   <li>If the log contradicts the journal, the site pauses (ADG-451).
+ * </ul>
+ *
+ * <p>Discard the loop after an exception, because its state may be ahead of the log.
+ */
+public final class SiteLoop {
+
+    /** How often in a run retention may prevent a replay. Without a limit, the centre could force endless warm-ups. */
+    private static final int MAX_LOST_REPLAYS = 3;
+
+    private static final String LOST_IN_RESTART = "was being answered when the site restarted";
+
+    private final SiteDiscriminator discriminator;
+    private final Optional<CopyCheck> copyCheck;
+    private final String session;
+    private final boolean sendsRealScores;
+    private final SiteInbox inbox;
+    private final SiteOutbox outbox;
+    private final SnapshotSchedule snapshots;
+    private final AnswerJournal journal;
+    private final LongSupplier nanoTime;
+    private final SiteObserver observer;
+    private final Deque<SiteInbox.Delivery> unread = new ArrayDeque<>();
+    private Participation participation = new Participation(ParticipationState.LEFT, "has not joined yet");
+
+    /** The next offset to read. */
+    private long position;
+
+    /** The position of the last answer in the log, according to the brokers. */
+    private long logged;
+
+    private long replayed;
+    private int lostReplays;
+    private long snapshotNumber;
+    private long snapshotPosition;
+
+    /**
+     * Creates a loop; call {@link #recover} before polling.
+     *
+     * @param session a random id, regenerated whenever the worker starts
+     * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
+     * @param nanoTime monotonic clock, used only to measure computing times
+     * @throws IllegalArgumentException if real scores or the copy check are combined with differential privacy
+     */
+    public <L extends SiteInbox & SiteOutbox> SiteLoop(
+            SiteDiscriminator discriminator,
+            Optional<CopyCheck> copyCheck,
+            String session,
+            boolean sendsRealScores,
+            L link,
+            SnapshotSchedule snapshots,
+            AnswerJournal journal,
+            LongSupplier nanoTime,
+            SiteObserver observer) {
+        if (sendsRealScores && discriminator.privacy().isPresent()) {
+            throw new IllegalArgumentException(
+                    "Scores of real images are not covered by differential privacy; leave send-real-scores off");
+        }
+        if (copyCheck.isPresent() && discriminator.privacy().isPresent()) {
+            throw new IllegalArgumentException(
+                    "Alarms of the copy check are not covered by differential privacy; turn it off");
+        }
+        this.discriminator = discriminator;
+        this.copyCheck = copyCheck;
+        this.session = session;
+        this.sendsRealScores = sendsRealScores;
+        this.inbox = link;
+        this.outbox = link;
+        this.snapshots = snapshots;
+        this.journal = journal;
+        this.nanoTime = nanoTime;
+        this.observer = observer;
+    }
+
+    /** Restores the latest snapshot and joins the run. Must be called first; subsequent polls replay the rest. */
+    public void recover() {
+        snapshots.latest(SiteState.class).ifPresent(this::restore);
+        transitionTo(Participation.JOINED);
+        journal.claim();
+        logged = outbox.answered();
+        if (position > journal.position() || logged > journal.position()) {
+            pause("the log or a snapshot has answers that the site has not recorded");
+            skipReplay();
+        } else if (!journal.agreesWith(logged)) {
+            contradict("the log has lost answers that the site has sent");
+        } else if (!isReplaying()) {
+            endReplay();
+        } else if (journal.canReplayAfter(discriminator.answers())) {
+            seek(position);
+        } else {
+            observer.lost(position, journal.position(), "the engine has changed, or the snapshot is too old");
+            skipReplay();
+        }
+    }
+
+    private void restore(Snapshot<SiteState> snapshot) {
+        SiteState state = snapshot.state();
+        discriminator.restore(new Snapshot<>(state.discriminator(), snapshot.tensors()));
+        copyCheck.ifPresent(check -> check.restore(state.copyCheck()));
+        position = state.position();
+        lostReplays = state.lostReplays();
+        snapshotNumber = state.number();
+        snapshotPosition = position;
+    }
+
+    /**
+     * Processes at most one batch, so that the caller can stop between batches.
+     *
+     * @return 0 if there was nothing to do
+     */
+    public int pollOnce() {
+        if (isJoined() && unread.isEmpty()) {
+            fetch();
+        }
+        if (!isJoined() || unread.isEmpty()) {
+            return 0;
+        }
+        SiteInbox.Delivery next = unread.remove();
+        if (next.offset() < position || next.offset() == Long.MAX_VALUE) {
+            contradict("the log has delivered offset " + next.offset() + " at position " + position);
+        } else if (isReplaying()) {
+            replay(next);
+        } else if (next instanceof SiteInbox.Received received) {
+            answer(received);
+        } else if (next instanceof SiteInbox.Invalid invalid) {
+            refuseAll(next.offset() + 1, invalid.reason());
+        } else {
+            refuseAll(next.offset() + 1, "was deleted by retention before the site read it");
+        }
+        if (snapshots.isDue()) {
+            snapshot();
+        }
+        return 1;
+    }
+
+    private void fetch() {
+        try {
+            unread.addAll(inbox.poll());
+        } catch (LogLostException e) {
+            contradict("the log has lost records that the site has read");
+        }
+    }
+
+    private void answer(SiteInbox.Received received) {
+        long start = nanoTime.getAsLong();
+        if (!passesCopyCheck(received)) {
+            return;
+        }
+        if (!discriminator.pay(received.batch(), /* wasAnswered= */ false)) {
+            // Leave the batch unanswered, because the budget may be raised later.
+            leave(Participation.BUDGET_SPENT);
+            return;
+        }
+        long stepsBefore = discriminator.steps();
+        SiteAnswer answer = answerOrLeave(received.batch());
+        if (answer instanceof SiteGradient gradient) {
+            journal.addGradient(received, stepsBefore, discriminator.steps(), logged);
+            position = received.offset() + 1;
+            send(received.batch(), gradient, start);
+        } else if (answer instanceof SiteRefusal refusal) {
+            refuse(received.offset() + 1, refusal);
+        }
+    }
+
+    /**
+     * Pauses if a batch raises an alarm, unless alarms are only reported.
+     *
+     * <p>The batch is then refused, so that it cannot pause the site again. The pause is recorded first, so that a
+     * crash cannot lose it.
+     */
+    private boolean passesCopyCheck(SiteInbox.Received received) {
+        if (copyCheck.isEmpty() || !discriminator.accepts(received.batch())) {
+            return true;
+        }
+        CopyCheck check = copyCheck.get();
+        boolean isFirst = check.status() != CopyCheckStatus.ALARM;
+        // Meanwhile, D computes the part of its step that can still be discarded.
+        Optional<CopyCheck.Alarm> alarm = Overlap.run(
+                "copy-check",
+                () -> check.check(received.batch()),
+                () -> discriminator.prepare(received.batch()),
+                result -> result.ifPresent(raised -> report(raised, received, isFirst)));
+        return alarm.isEmpty() || check.mode() != CopyCheck.Mode.PAUSE;
+    }
+
+    private void report(CopyCheck.Alarm alarm, SiteInbox.Received received, boolean isFirst) {
+        if (copyCheck.orElseThrow().mode() == CopyCheck.Mode.PAUSE) {
+            transitionTo(Participation.COPY_ALARM);
+            observer.copyAlarm(alarm);
+            String reason = "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")";
+            refuse(received.offset() + 1, new SiteRefusal(received.batch().id(), reason));
+            snapshot();
+        } else if (isFirst) {
+            present();
+            observer.copyAlarm(alarm);
+        }
+    }
+
+    private void replay(SiteInbox.Delivery next) {
+        long answers = discriminator.answers();
+        if (next.offset() < journal.offsetAfter(answers)) {
+            // This record was refused.
+            position = next.offset() + 1;
+        } else if (next instanceof SiteInbox.Received received
+                && journal.contains(answers, discriminator.steps(), received)) {
+            retrain(received);
+        } else if (!(next instanceof SiteInbox.Missed)) {
+            contradict("the record at offset " + next.offset() + " is not the batch that the site has answered");
+        } else if (++lostReplays > MAX_LOST_REPLAYS) {
+            contradict("batches that a replay needs have been deleted " + lostReplays + " times");
+        } else {
+            observer.lost(position, journal.position(), "retention has deleted batches that a replay needs");
+            position = next.offset() + 1;
+            skipReplay();
+        }
+    }
+
+    /** Repeats a step. The latest gradient is sent again, with the same bits, if it has not reached the log. */
+    private void retrain(SiteInbox.Received received) {
+        SyntheticBatch batch = received.batch();
+        long start = nanoTime.getAsLong();
+        boolean passes = copyCheck.isEmpty()
+                || Overlap.run(
+                        "copy-check", () -> copyCheck.get().passesAgain(batch), () -> discriminator.prepare(batch));
+        discriminator.pay(batch, /* wasAnswered= */ true);
+        SiteAnswer answer = answerOrLeave(batch);
+        position = received.offset() + 1;
+        replayed++;
+        if (position == journal.position() && logged < position) {
+            if (passes && answer instanceof SiteGradient gradient) {
+                send(batch, gradient, start);
+            } else {
+                refuseAll(position, LOST_IN_RESTART);
+            }
+        }
+        if (!isReplaying()) {
+            endReplay();
+        }
+    }
+
+    /** Continues after the latest record that was answered or refused. */
+    private void endReplay() {
+        if (position < journal.position() && logged < journal.position()) {
+            refuseAll(journal.position(), LOST_IN_RESTART);
+        }
+        seek(journal.position());
+        observer.started(position, replayed);
+    }
+
+    /** Pauses, and brings the state and the log into agreement, so that the site can continue when it is resumed. */
+    private void contradict(String reason) {
+        pause(reason);
+        if (isReplaying()) {
+            skipReplay();
+        } else {
+            refuseAll(journal.position(), "contradicts the site's records (" + ErrorCode.LOG_CONTRADICTED + ")");
+            snapshot();
+        }
+    }
+
+    private void pause(String reason) {
+        observer.contradicted(reason);
+        transitionTo(Participation.LOG_CONTRADICTED);
+    }
+
+    /**
+     * Replaces the rest of the replay with a new warm-up. The site pauses if it cannot save the result, because the
+     * centre could otherwise return it to the old snapshot any number of times.
+     */
+    private void skipReplay() {
+        long end = Math.max(position, Math.max(logged, journal.position()));
+        if (logged != end || journal.position() != end) {
+            refuseAll(end, LOST_IN_RESTART);
+        }
+        // The centre can make a write fail, so none may come between the warm-up and its snapshot.
+        discriminator.skipTo(journal.count(), journal.steps());
+        position = end;
+        if (!save() && isJoined()) {
+            transitionTo(Participation.STATE_NOT_SAVED);
+        }
+        if (isJoined()) {
+            endReplay();
+        }
+    }
+
+    private void seek(long offset) {
+        position = offset;
+        unread.clear();
+        inbox.startAt(offset);
+    }
+
+    /** Answers a batch. If D diverges or hits its limit, the site fails without saving and the run continues. */
+    private SiteAnswer answerOrLeave(SyntheticBatch batch) {
+        try {
+            return discriminator.answer(batch);
+        } catch (CodedException e) {
+            if (e.code() == ErrorCode.DISCRIMINATOR_DIVERGED || e.code() == ErrorCode.ANSWER_LIMIT) {
+                transitionTo(Participation.failed(e.code()));
+            }
+            throw e;
+        }
+    }
+
+    private void send(SyntheticBatch batch, SiteGradient untimed, long startNanos) {
+        SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - startNanos) / 1_000_000);
+        observer.sending();
+        outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
+        logged = position;
+        observer.answered(batch, gradient);
+        discriminator.learnAhead();
+    }
+
+    private void refuseAll(long end, String reason) {
+        refuse(end, SiteRefusal.ofAll(discriminator.masks().site(), reason));
+    }
+
+    private void refuse(long end, SiteRefusal refusal) {
+        if (isJoined()) {
+            observer.sending();
+        }
+        journal.addRefusal(end, discriminator.answers(), logged);
+        position = end;
+        outbox.answer(refusal, position);
+        logged = position;
+        observer.refused(position - 1, refusal.reason());
+    }
+
+    /**
+     * Saves the state and asks the generator to continue without this site. To rejoin, open a new loop.
+     *
+     * @param next any state except JOINED. The site's worker stays PAUSED until an operator resumes it
+     */
+    public void leave(Participation next) {
+        snapshot();
+        transitionTo(next);
+    }
+
+    private void transitionTo(Participation next) {
+        if (!next.equals(participation)) {
+            participation = participation.transitionTo(next);
+            observer.changing(next);
+            if (isJoined()) {
+                outbox.share(discriminator.masks().all(), observer::sending);
+                observer.sending();
+            }
+            present();
+        }
+    }
+
+    private void present() {
+        CopyCheckStatus copies = copyCheck.map(CopyCheck::status).orElse(CopyCheckStatus.OFF);
+        outbox.present(discriminator.masks().manifest(session, participation, copies, discriminator.privacy()));
+    }
+
+    private boolean isJoined() {
+        return participation.is(ParticipationState.JOINED);
+    }
+
+    /** Saves the state now, unless nothing has been read since the latest snapshot. */
+    public void snapshot() {
+        if (position != snapshotPosition) {
+            save();
+        }
+    }
+
+    private boolean save() {
+        Snapshot<SiteDiscriminator.State> network = discriminator.snapshot();
+        CopyCheck.State counts = copyCheck.map(CopyCheck::state).orElse(CopyCheck.State.INITIAL);
+        var state = new SiteState(++snapshotNumber, position, lostReplays, network.state(), counts);
+        boolean isSaved = snapshots.replace(snapshotNumber, new Snapshot<>(state, network.tensors()));
+        if (isSaved) {
+            snapshotPosition = position;
+        }
+        return isSaved;
+    }
+
+    /** Whether D has yet to repeat steps whose gradients were sent before the restart. */
+    private boolean isReplaying() {
+        return discriminator.answers() < journal.count();
+    }
+}

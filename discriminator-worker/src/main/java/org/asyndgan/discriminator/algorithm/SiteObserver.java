@@ -1,0 +1,37 @@
+package org.asyndgan.discriminator.algorithm;
+
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+
+/** Receives a site's progress, for logs, metrics and events. */
+public interface SiteObserver extends SnapshotSchedule.Observer {
+
+    SiteObserver NONE = new SiteObserver() {};
+
+    /** Called when the site's state changes, before masks or manifest are sent, so the change can be logged first. */
+    default void changing(Participation next) {}
+
+    /** Called just before a joined site sends a mask or an answer. Throws to prevent that, which ends the loop. */
+    default void sending() {}
+
+    /** Called when the site is ready for new batches, after replaying {@code replayed} old ones. */
+    default void started(long position, long replayed) {}
+
+    /** Called when a batch is answered. The gradient carries the full report, including values that were not sent. */
+    default void answered(SyntheticBatch batch, SiteGradient gradient) {}
+
+    /** Called when a batch is refused. {@code reason} is a phrase that is printed after "the batch". */
+    default void refused(long offset, String reason) {}
+
+    /** Called on a copy check alarm. If the site continues, only the first alarm since joining is reported. */
+    default void copyAlarm(CopyCheck.Alarm alarm) {}
+
+    /** Called when the answered batches in this offset range cannot be replayed, so D's training on them is lost. */
+    default void lost(long from, long to, String reason) {}
+
+    /** Called when the log contradicts the site's own records, before the site pauses. */
+    default void contradicted(String reason) {}
+}

@@ -1,0 +1,18 @@
+package org.asyndgan.discriminator.algorithm;
+
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+
+/**
+ * The contents of a site's snapshot apart from the weights and Adam's moments.
+ *
+ * @param number the site's own count of its snapshots, by which they are ordered
+ * @param position next offset to read in the log of batches
+ * @param lostReplays how often the batches that a replay needed had been deleted
+ */
+public record SiteState(
+        long number,
+        long position,
+        int lostReplays,
+        SiteDiscriminator.State discriminator,
+        CopyCheck.State copyCheck) {}

@@ -1,0 +1,185 @@
+package org.asyndgan.discriminator.algorithm.copycheck;
+
+import java.util.Arrays;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.Dihedral;
+
+/** A 64 × 64 greyscale image, the form in which {@link CopyCheck} compares images of any size. Immutable. */
+final class GreyGrid {
+
+    static final int SIDE = 64;
+
+    /** The largest shift that {@link #shifted} accepts, in pixels. */
+    static final int MAX_SHIFT = 2;
+
+    private static final int PADDED = SIDE + 2 * MAX_SHIFT;
+
+    /** The pixels, padded on each side with {@link #MAX_SHIFT} copies of the edge pixel. */
+    private final float[] padded = new float[PADDED * PADDED];
+
+    private GreyGrid(float[] pixels) {
+        for (int y = 0; y < PADDED; y++) {
+            int source = inside(y - MAX_SHIFT) * SIDE;
+            System.arraycopy(pixels, source, padded, y * PADDED + MAX_SHIFT, SIDE);
+            for (int x = 0; x < MAX_SHIFT; x++) {
+                padded[y * PADDED + x] = pixels[source];
+                padded[(y + 1) * PADDED - 1 - x] = pixels[source + SIDE - 1];
+            }
+        }
+    }
+
+    /** Converts a square image [C, N, N] by averaging a range of its channels and resampling it by area. */
+    static GreyGrid of(FloatTensor image, int firstChannel, int channels) {
+        int size = image.dim(1);
+        float[] pixels = new float[SIDE * SIDE];
+        float[] row = new float[size];
+        float[] sums = new float[size];
+        for (int y = 0; y < SIDE; y++) {
+            int top = y * size / SIDE;
+            int bottom = Math.max(top + 1, (y + 1) * size / SIDE);
+            Arrays.fill(sums, 0);
+            for (int c = firstChannel; c < firstChannel + channels; c++) {
+                for (int source = top; source < bottom; source++) {
+                    image.copyTo((c * size + source) * size, row, 0, size);
+                    add(row, sums);
+                }
+            }
+            resampleRow(sums, channels * (bottom - top), pixels, y * SIDE);
+        }
+        return new GreyGrid(pixels);
+    }
+
+    private static void add(float[] row, float[] sums) {
+        for (int x = 0; x < sums.length; x++) {
+            sums[x] += row[x];
+        }
+    }
+
+    private static void resampleRow(float[] sums, int summedRows, float[] pixels, int first) {
+        for (int x = 0; x < SIDE; x++) {
+            int left = x * sums.length / SIDE;
+            int right = Math.max(left + 1, (x + 1) * sums.length / SIDE);
+            float sum = 0;
+            for (int source = left; source < right; source++) {
+                sum += sums[source];
+            }
+            pixels[first + x] = sum / (summedRows * (right - left));
+        }
+    }
+
+    /** The number of pixels, with the padding, that differ from the top left one, which is taken as the background. */
+    int content() {
+        int different = 0;
+        for (float pixel : padded) {
+            different += Math.abs(pixel - padded[0]) > 1e-4 ? 1 : 0;
+        }
+        return different;
+    }
+
+    /** Clamps a row or column index to the grid. */
+    static int inside(int index) {
+        return Math.max(0, Math.min(SIDE - 1, index));
+    }
+
+    /** Returns the image after applying {@link #shifted} and then the flip or rotation. */
+    GreyGrid posed(int top, int left, Dihedral symmetry) {
+        return new GreyGrid(symmetry.of(FloatTensor.adopt(shifted(top, left), 1, SIDE, SIDE))
+                .toArray());
+    }
+
+    /** A copy of the pixels, row-major, that begins at the given row and column instead of (0, 0). */
+    float[] shifted(int top, int left) {
+        float[] pixels = new float[SIDE * SIDE];
+        for (int y = 0; y < SIDE; y++) {
+            System.arraycopy(padded, (y + top + MAX_SHIFT) * PADDED + left + MAX_SHIFT, pixels, y * SIDE, SIDE);
+        }
+        return pixels;
+    }
+
+    /**
+     * Multiplies a half-size pattern with this grid, {@link #shifted} by -1, 0 and 1 along each axis and {@link #halved}.
+     *
+     * @return four times the 3 × 3 dot products, row-major
+     */
+    float[] halvedProducts(float[] pattern) {
+        float[] products = new float[9];
+        for (int top = 0; top < 3; top++) {
+            for (int y = 0; y < SIDE / 2; y++) {
+                int first = (2 * y + top + MAX_SHIFT - 1) * PADDED + MAX_SHIFT - 1;
+                addRowProducts(pattern, y * SIDE / 2, first, products, 3 * top);
+            }
+        }
+        return products;
+    }
+
+    /** The three horizontal shifts share four sums of vertical neighbours, a to d. */
+    private void addRowProducts(float[] pattern, int patternStart, int first, float[] products, int target) {
+        float left = 0;
+        float middle = 0;
+        float right = 0;
+        float a = padded[first] + padded[first + PADDED];
+        float b = padded[first + 1] + padded[first + 1 + PADDED];
+        for (int x = 0; x < SIDE / 2; x++) {
+            int p = first + 2 * x + 2;
+            float c = padded[p] + padded[p + PADDED];
+            float d = padded[p + 1] + padded[p + 1 + PADDED];
+            float weight = pattern[patternStart + x];
+            left += weight * (a + b);
+            middle += weight * (b + c);
+            right += weight * (c + d);
+            a = c;
+            b = d;
+        }
+        products[target] += left;
+        products[target + 1] += middle;
+        products[target + 2] += right;
+    }
+
+    /** Halves the side of a square, row-major image by averaging blocks of 2 × 2 pixels. */
+    static float[] halved(float[] pixels, int side) {
+        int half = side / 2;
+        float[] means = new float[half * half];
+        for (int y = 0; y < half; y++) {
+            for (int x = 0; x < half; x++) {
+                int p = 2 * (y * side + x);
+                means[y * half + x] = (pixels[p] + pixels[p + 1] + pixels[p + side] + pixels[p + side + 1]) / 4;
+            }
+        }
+        return means;
+    }
+
+    /** Subtracts from each pixel of a square, row-major image the mean of its 5 × 5 neighbourhood. */
+    static float[] highPass(float[] pixels, int side) {
+        float[] result = blurred(pixels, side, 2);
+        for (int p = 0; p < result.length; p++) {
+            result[p] = pixels[p] - result[p];
+        }
+        return result;
+    }
+
+    /** Applies a box filter to a square, row-major image with replicated edges. */
+    static float[] blurred(float[] pixels, int side, int radius) {
+        return transposedRowMeans(transposedRowMeans(pixels, side, radius), side, radius);
+    }
+
+    private static float[] transposedRowMeans(float[] pixels, int side, int radius) {
+        float[] means = new float[pixels.length];
+        float share = 1f / (2 * radius + 1);
+        // All rows advance together, so that no addition waits for the previous one.
+        float[] sums = new float[side];
+        for (int x = -radius; x <= radius; x++) {
+            for (int y = 0; y < side; y++) {
+                sums[y] += pixels[y * side + Math.max(0, x)];
+            }
+        }
+        for (int x = 0; x < side; x++) {
+            int entering = Math.min(side - 1, x + radius + 1);
+            int leaving = Math.max(0, x - radius);
+            for (int y = 0; y < side; y++) {
+                means[x * side + y] = sums[y] * share;
+                sums[y] += pixels[y * side + entering] - pixels[y * side + leaving];
+            }
+        }
+        return means;
+    }
+}

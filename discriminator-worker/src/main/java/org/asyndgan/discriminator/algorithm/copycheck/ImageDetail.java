@@ -1,0 +1,191 @@
+package org.asyndgan.discriminator.algorithm.copycheck;
+
+import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.SIDE;
+
+import java.util.Arrays;
+import java.util.List;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * The detail of a real image that its mask does not explain, for correlation with other images. Immutable.
+ *
+ * <p>The image is band-pass filtered to suppress noise and shading. Then everything that a generator can infer from the
+ * mask, such as bright nuclei or the skull along the outline of a head, is removed: pixels are grouped into regions by
+ * class and by distance from the class border, and both the region means and the filter's response to them are
+ * subtracted. The correlation is weighted towards pixels where the real image has detail, so that noise on an empty
+ * background does not hide a copy.
+ */
+final class ImageDetail {
+
+    /** All pixels farther than this from a class border share one region. */
+    private static final int MAX_DEPTH = 7;
+
+    /** Border pixels are grouped by how many of their 8 neighbours are in other classes, the rest by depth. */
+    private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
+
+    /** Detail whose root mean square is below this value (a tenth of a grey level) is treated as rounding noise. */
+    private static final double MIN_DETAIL = 0.1 / 127.5;
+
+    /** Width of the margin that is ignored, because a shifted copy does not contain those pixels. */
+    private static final int BORDER = 3;
+
+    private final short[] regions;
+    private final int[] regionSizes;
+
+    /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
+    private final float[] edges;
+
+    /** The filter's response to the region means, normalised to unit length unless it is zero. */
+    private final float[] maskResponse;
+
+    private final float[] weights = new float[SIDE * SIDE];
+
+    /** The weighted detail, normalised to unit length; zero if the mask explains the whole image. */
+    private final float[] detail;
+
+    ImageDetail(GreyGrid real, LabelMap labels) {
+        regions = regions(labels);
+        regionSizes = new int[2 * labels.classes() * REGIONS_PER_BORDER];
+        for (short region : regions) {
+            regionSizes[region]++;
+        }
+        float[] pixels = real.shifted(0, 0);
+        edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
+        maskResponse = normalised(filtered(regionMeans(pixels)));
+        float[] unweighted = beyondMask(pixels);
+        double meanSquare = dot(unweighted, unweighted) / unweighted.length;
+        if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
+            float[] energy = GreyGrid.blurred(product(unweighted, unweighted), SIDE, 3);
+            for (int y = BORDER; y < SIDE - BORDER; y++) {
+                for (int p = y * SIDE + BORDER; p < (y + 1) * SIDE - BORDER; p++) {
+                    weights[p] = (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
+                }
+            }
+        }
+        detail = normalised(product(weights, unweighted));
+    }
+
+    /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and one-pixel shifts. */
+    double correlation(List<GreyGrid> poses) {
+        GreyGrid bestPose = poses.get(0);
+        int bestShift = 0;
+        double best = -1;
+        for (GreyGrid pose : poses) {
+            float[] products = pose.halvedProducts(edges);
+            for (int shift = 0; shift < products.length; shift++) {
+                if (Math.abs(products[shift]) > best) {
+                    best = Math.abs(products[shift]);
+                    bestPose = pose;
+                    bestShift = shift;
+                }
+            }
+        }
+        float[] aligned = bestPose.shifted(bestShift / 3 - 1, bestShift % 3 - 1);
+        return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
+    }
+
+    private float[] beyondMask(float[] pixels) {
+        float[] filtered = filtered(pixels);
+        return minus(filtered, (float) dot(filtered, maskResponse), maskResponse);
+    }
+
+    /** The band-pass filtered image, minus its mean in each region. */
+    private float[] filtered(float[] pixels) {
+        float[] band = GreyGrid.highPass(GreyGrid.blurred(pixels, SIDE, 1), SIDE);
+        return minus(band, 1, regionMeans(band));
+    }
+
+    /** Replaces each pixel by the mean of its region. */
+    private float[] regionMeans(float[] pixels) {
+        double[] sums = new double[regionSizes.length];
+        for (int p = 0; p < pixels.length; p++) {
+            sums[regions[p]] += pixels[p];
+        }
+        for (int region = 0; region < sums.length; region++) {
+            sums[region] /= Math.max(1, regionSizes[region]);
+        }
+        float[] means = new float[pixels.length];
+        for (int p = 0; p < pixels.length; p++) {
+            means[p] = (float) sums[regions[p]];
+        }
+        return means;
+    }
+
+    /** The vector scaled to norm 1, or 0 if it holds only rounding errors. */
+    private static float[] normalised(float[] vector) {
+        double norm = Math.sqrt(dot(vector, vector));
+        return minus(new float[vector.length], norm < 1e-3 ? 0 : (float) (-1 / norm), vector);
+    }
+
+    /** Returns a − factor · b. */
+    private static float[] minus(float[] a, float factor, float[] b) {
+        float[] difference = new float[a.length];
+        for (int i = 0; i < a.length; i++) {
+            difference[i] = a[i] - factor * b[i];
+        }
+        return difference;
+    }
+
+    private static float[] product(float[] a, float[] b) {
+        float[] product = new float[a.length];
+        for (int i = 0; i < a.length; i++) {
+            product[i] = a[i] * b[i];
+        }
+        return product;
+    }
+
+    private static double dot(float[] a, float[] b) {
+        float sum = 0;
+        for (int i = 0; i < a.length; i++) {
+            sum += a[i] * b[i];
+        }
+        return sum;
+    }
+
+    /** The region of each grid pixel. Borders with a higher class and with a lower class are separate regions. */
+    private static short[] regions(LabelMap mask) {
+        int size = mask.width();
+        int[] classes = new int[SIDE * SIDE];
+        Arrays.setAll(classes, p -> mask.at(centre(p / SIDE, size) * size + centre(p % SIDE, size)));
+        int[] depth = new int[classes.length];
+        Arrays.fill(depth, MAX_DEPTH);
+        int[] foreign = new int[classes.length];
+        int[] facesHigher = new int[classes.length];
+        for (int offset = 0; offset < 9; offset++) {
+            for (int y = 0; y < SIDE; y++) {
+                int row = GreyGrid.inside(y + offset / 3 - 1) * SIDE;
+                for (int x = 0; x < SIDE; x++) {
+                    int p = y * SIDE + x;
+                    int neighbour = classes[row + GreyGrid.inside(x + offset % 3 - 1)];
+                    if (neighbour != classes[p]) {
+                        foreign[p]++;
+                        facesHigher[p] |= neighbour > classes[p] ? 1 : 0;
+                        depth[p] = 0;
+                    }
+                }
+            }
+        }
+        // The two passes of the city-block distance transform.
+        for (int step : new int[] {1, -1}) {
+            for (int p = step > 0 ? 0 : classes.length - 1; p >= 0 && p < classes.length; p += step) {
+                int beside = p / SIDE * SIDE + GreyGrid.inside(p % SIDE - step);
+                int across = GreyGrid.inside(p / SIDE - step) * SIDE + p % SIDE;
+                int nearer = depth[beside] < depth[across] ? beside : across;
+                if (depth[nearer] + 1 < depth[p]) {
+                    depth[p] = depth[nearer] + 1;
+                    facesHigher[p] = facesHigher[nearer];
+                }
+            }
+        }
+        short[] regions = new short[classes.length];
+        for (int p = 0; p < regions.length; p++) {
+            int position = depth[p] == 0 ? foreign[p] - 1 : 8 + depth[p];
+            regions[p] = (short) ((2 * classes[p] + facesHigher[p]) * REGIONS_PER_BORDER + position);
+        }
+        return regions;
+    }
+
+    private static int centre(int gridIndex, int size) {
+        return (2 * gridIndex + 1) * size / (2 * SIDE);
+    }
+}

@@ -1,0 +1,359 @@
+package org.asyndgan.discriminator.algorithm.outgoing;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.base.Sha256;
+import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.reference.TissueBands;
+import org.asyndgan.protocol.ClassStatistics;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.protocol.SlicePosition;
+import org.asyndgan.protocol.SyntheticBatch;
+
+/**
+ * The masks that a site shares, and which real sample each of them belongs to.
+ *
+ * <p>An id is a truncated SHA-256 hash of the site's secret and a counter. It reveals nothing about file, patient or
+ * order without the secret, and it is stable across restarts.
+ *
+ * <p>Immutable and thread-safe: every call decodes its samples into new arrays.
+ */
+public final class SharedMasks {
+
+    private static final int ID_BYTES = 16;
+
+    /** With a larger fraction of unknown pixels, any structure of a mask may be cut off. */
+    private static final double MAX_UNKNOWN = 0.1;
+
+    private final RunSettings run;
+    private final boolean usesMixedBackground;
+    private final SiteId site;
+    private final SiteDataset dataset;
+    private final Map<String, View> views = new TreeMap<>();
+    private final ClassStatistics statistics;
+    private long[] pixels = {};
+    private long packedBytes;
+
+    /**
+     * Assigns an id to each view of the training cases.
+     *
+     * @param dataset the data set, without augmentation, because each use of a mask chooses its own orientation
+     * @param secret known to this site alone, at least 16 bytes
+     * @param seed determines the positions of the patches
+     */
+    public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, RunSettings run, Seed seed) {
+        int viewsPerCase = run.image().views();
+        this.run = run;
+        // Otherwise the centre could subtract the statistics of two runs, with and without the partly labelled
+        // patients.
+        this.usesMixedBackground =
+                run.image().mixedBackground() && dataset.patientsWithAllClasses() < ClassStatistics.MIN_PATIENTS;
+        this.site = site;
+        this.dataset = dataset;
+        this.statistics = ClassStatistics.NONE;
+
+        for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
+            for (int view = 0; view < viewsPerCase; view++) {
+                int number = caseIndex * viewsPerCase + view;
+                int first = dataset.firstSlice(caseIndex);
+                long window = seed.at((long) first * viewsPerCase + view).value();
+                LabelMap mask = dataset.mask(caseIndex, window);
+                Unlabelled unlabelled = unknownToGan(dataset.unlabelled(caseIndex, window, whole(mask)), mask);
+                Crop patch = annotatedPatch(mask, unlabelled, seed.at("patch").at(number));
+                addToTotals(mask, patch);
+                // Further views would show the centre the same volume again.
+                Optional<SlicePosition> slice =
+                        run.asksForVolumes() && view == 0 ? Optional.of(position(caseIndex, secret)) : Optional.empty();
+                views.put(id("asyndgan mask", secret, number), new View(caseIndex, window, patch, slice));
+            }
+        }
+    }
+
+    private SharedMasks(SharedMasks masks, SiteDataset dataset, ClassStatistics statistics) {
+        this.run = masks.run;
+        this.usesMixedBackground = masks.usesMixedBackground;
+        this.site = masks.site;
+        this.dataset = dataset;
+        this.views.putAll(masks.views);
+        this.statistics = statistics;
+        this.pixels = masks.pixels;
+        this.packedBytes = masks.packedBytes;
+    }
+
+    private static Crop whole(LabelMap mask) {
+        return new Crop(0, 0, mask.height());
+    }
+
+    /** Marks all pixels of a real sample as unknown that the GAN must not learn from. */
+    public TrainingSample asTrainedOn(TrainingSample sample) {
+        return new TrainingSample(sample.image(), sample.labels(), unknownToGan(sample.unlabelled(), sample.labels()));
+    }
+
+    /** A pixel that may show an unlabelled class would teach the generator to paint that class without its label. */
+    private Unlabelled unknownToGan(Unlabelled unlabelled, LabelMap mask) {
+        if (usesMixedBackground || unlabelled.hosts().isEmpty()) {
+            return unlabelled;
+        }
+        return unlabelled.withHostsUnknown(run.image().body() ? BodyMask.removed(mask) : mask);
+    }
+
+    /** Replaces a patch that is mostly unknown by one around an annotated pixel. */
+    public Crop annotatedPatch(LabelMap mask, Unlabelled unlabelled, Seed seed) {
+        Crop patch = patchOf(run, mask, seed);
+        if (2 * unlabelled.transformed(patch::of).unknownPixels() <= patch.side() * patch.side()) {
+            return patch;
+        }
+        return Crop.around(unlabelled.pixelsOrNull().mapped(unknown -> 1 - unknown), 1, patch.side(), seed.random());
+    }
+
+    private void addToTotals(LabelMap mask, Crop patch) {
+        packedBytes += PackedLabels.of(mask).bytes();
+        int[] counts = patch.of(mask).histogram();
+        pixels = Arrays.copyOf(pixels, counts.length);
+        for (int k = 0; k < counts.length; k++) {
+            pixels[k] += counts[k];
+        }
+    }
+
+    /** Returns the masks that a site shares. Crop positions are secret, so no run seed can single out an image. */
+    public static SharedMasks of(RunSettings run, SiteDataset dataset, byte[] secret) {
+        SiteId site = new SiteId(dataset.site());
+        long seed = SimulatedSecret.matches(run, site, secret)
+                ? run.seed()
+                : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
+        Seed windows = new Seed(seed).at(dataset.site()).at("windows");
+        return new SharedMasks(site, dataset, secret, run, windows);
+    }
+
+    /** Chooses the part of a mask to train on: a third of the patches show a label if there is one, the others any part of the body. */
+    public static Crop patchOf(RunSettings run, LabelMap mask, Seed seed) {
+        if (mask.height() <= run.patchSize()) {
+            return new Crop(0, 0, mask.height());
+        }
+        SplittableRandom random = seed.random();
+        int firstLabel = run.image().body() ? BodyMask.BODY + 1 : 1;
+        int[] areas = mask.histogram();
+        if (random.nextInt(3) == 0 && Arrays.stream(areas).skip(firstLabel).sum() > 0) {
+            return Crop.around(mask, firstLabel, run.patchSize(), random);
+        }
+        boolean hasBody = run.image().body() && areas[BodyMask.BODY] > 0;
+        return Crop.around(mask, hasBody ? BodyMask.BODY : 0, run.patchSize(), random);
+    }
+
+    private SlicePosition position(int image, byte[] secret) {
+        int first = dataset.firstSlice(image);
+        long volume = HexFormat.fromHexDigitsToLong(id("asyndgan volume", secret, first), 0, 2 * Long.BYTES);
+        // All digits of a spacing could identify the scan.
+        double spacing = BigDecimal.valueOf(dataset.sliceSpacing(image))
+                .round(new MathContext(3))
+                .doubleValue();
+        return new SlicePosition(volume, dataset.sliceNumber(image), spacing);
+    }
+
+    /** Returns a copy that does not tell which slices form a volume. */
+    public SharedMasks withoutSliceOrder() {
+        SharedMasks copy = new SharedMasks(this, dataset, statistics);
+        copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), view.patch(), Optional.empty()));
+        return copy;
+    }
+
+    /** Returns a copy whose manifest also has the class statistics, if the run's generator uses them. */
+    public SharedMasks withStatistics(RunSettings run) {
+        return withStatistics(run, dataset);
+    }
+
+    /** Measures the statistics on {@code measured}: the same images, whose masks may have bodies that are not shared. */
+    public SharedMasks withStatistics(RunSettings run, SiteDataset measured) {
+        if (!run.generatorNetwork().paints()) {
+            return this;
+        }
+        return new SharedMasks(this, dataset, new SharedMasks(this, measured, statistics).measure(run));
+    }
+
+    /** Measures the crops that the discriminator sees, without publishing anything. */
+    public ClassStatistics measure(RunSettings run) {
+        List<List<String>> ids = idsOfCases();
+        var estimator = new StatisticsEstimator(run.paintedClasses(), run.channels());
+        for (List<Integer> images : dataset.imagesByPatient()) {
+            List<MaskUse> uses = images.stream()
+                    .flatMap(image -> ids.get(image).stream())
+                    .map(id -> new MaskUse(id, 0))
+                    .toList();
+            if (run.usesReferences()) {
+                var bands = new TissueBands(uses.stream().map(this::sample), run.referenceChannel());
+                estimator.addPatient(() -> uses.stream().map(this::sample).map(bands::divide));
+            } else {
+                estimator.addPatient(() -> uses.stream().map(this::sample));
+            }
+        }
+        return estimator.estimate(dataset::hasChannel);
+    }
+
+    /** The class statistics that the site publishes with these masks. */
+    public ClassStatistics statistics() {
+        return statistics;
+    }
+
+    private static String id(String purpose, byte[] secret, int number) {
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
+        digest.update(secret);
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+        return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
+    }
+
+    public int count() {
+        return views.size();
+    }
+
+    public SiteId site() {
+        return site;
+    }
+
+    /** Overwrites the channels that the site lacks; see {@link SiteDataset#blanked}. */
+    public FloatTensor blanked(FloatTensor images, float value) {
+        return dataset.blanked(images, value);
+    }
+
+    /** Number of real training images. */
+    public int images() {
+        return dataset.trainSize();
+    }
+
+    public SiteManifest manifest(
+            String session,
+            Participation participation,
+            CopyCheckStatus copyCheck,
+            Optional<PrivacyStatement> privacy) {
+        ClassStatistics published = participation.is(ParticipationState.JOINED) ? statistics : ClassStatistics.NONE;
+        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy, published);
+    }
+
+    /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */
+    public String fingerprint() {
+        return id(dataset.fingerprint(), String.join("", ids()).getBytes(StandardCharsets.US_ASCII), count());
+    }
+
+    /** All masks, sorted by id, which is unrelated to file order. */
+    public List<SharedMask> all() {
+        List<String> ids = ids();
+        return new LazyList<>(ids.size(), i -> {
+            View view = views.get(ids.get(i));
+            LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
+            return new SharedMask(site, ids.get(i), mask, view.patch(), view.slice(), incompleteClasses(view, mask));
+        });
+    }
+
+    private Set<Integer> incompleteClasses(View view, LabelMap mask) {
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole(mask));
+        boolean isCut = unlabelled.unknownPixels() > MAX_UNKNOWN * mask.size();
+        return IntStream.range(1, run.image().labels().size())
+                .filter(k -> isCut || unlabelled.hosts().containsKey(k))
+                .mapToObj(k -> run.image().body() ? k + BodyMask.BODY : k)
+                .collect(Collectors.toSet());
+    }
+
+    /** The total number of pixels in each of the K classes, over all patches. */
+    public long[] pixels() {
+        return pixels.clone();
+    }
+
+    /** Fails with ADG-432 if the sum of all {@link SharedMask#packedBytes} exceeds the generator's budget. */
+    public void requirePackedBytesAtMost(long budget) {
+        if (packedBytes > budget) {
+            throw new CodedException(
+                    ErrorCode.RUN_UNSUITABLE,
+                    "The site's compressed masks take " + (packedBytes >> 20)
+                            + " MiB, but the generator accepts at most " + (budget >> 20)
+                            + " MiB. Use fewer images, or a run with fewer --image-views or a larger --image-spacing.");
+        }
+    }
+
+    /** The sorted ids of all masks. */
+    public List<String> ids() {
+        return List.copyOf(views.keySet());
+    }
+
+    /** The mask ids of each training case, in data set order. */
+    public List<List<String>> idsOfCases() {
+        List<List<String>> ids = new ArrayList<>();
+        for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
+            ids.add(new ArrayList<>());
+        }
+        views.forEach((id, view) -> ids.get(view.caseIndex()).add(id));
+        return ids;
+    }
+
+    public boolean contains(String mask) {
+        return views.containsKey(mask);
+    }
+
+    /** Returns a mask's patch in the orientation in which it was used. */
+    public LabelMap labels(MaskUse use) {
+        View view = views.get(use.mask());
+        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed(), view.patch()));
+    }
+
+    /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
+    public List<TrainingSample> samplesOf(SyntheticBatch batch) {
+        return IntStream.range(0, batch.size())
+                .mapToObj(row -> sampleOf(
+                        dataset.blanked(batch.images().row(row), -1),
+                        batch.masks().get(row)))
+                .toList();
+    }
+
+    private TrainingSample sampleOf(FloatTensor synthetic, MaskUse use) {
+        View view = views.get(use.mask());
+        LabelMap labels = labels(use);
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), view.patch())
+                .transformed(new Dihedral(use.flip())::of);
+        return new TrainingSample(synthetic, labels, unknownToGan(unlabelled, labels));
+    }
+
+    /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */
+    public TrainingSample sample(MaskUse use) {
+        View view = views.get(use.mask());
+        TrainingSample sample = dataset.eightBitSample(view.caseIndex(), view.seed(), view.patch());
+        Dihedral symmetry = new Dihedral(use.flip());
+        return asTrainedOn(sample).transformed(symmetry::of, symmetry::of);
+    }
+
+    private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}
+}

@@ -1,0 +1,37 @@
+package org.asyndgan.discriminator.approval;
+
+/** What an {@link AuditEntry} records. */
+public enum AuditEvent {
+    /** The worker has started; the details are its settings and its policy. */
+    STARTED,
+    /**
+     * The worker has reviewed a run. The text says what would leave the site, and the details are the terms that an
+     * approval is bound to. If the site cannot join the run, the text gives the reason and the details are empty.
+     */
+    SEEN,
+    /** A person has approved a run under the terms in the details. The text is the hash of the review. */
+    APPROVED,
+    /** The worker has approved a run, as its policy allows. Valid only while automatic approval is enabled. */
+    AUTO_APPROVED,
+    /** A person has declined a run, or withdrawn its approval. */
+    DECLINED,
+    /** The brokers have stored the decline of a run that the site had joined. The text is the reported state. */
+    WITHDRAWN,
+    /** The site takes part in no run until {@link #RESUMED}. */
+    PAUSED,
+    /** Has the same effect as {@link #PAUSED}, and also makes the running worker exit. */
+    SHUT_DOWN,
+    RESUMED,
+    /** The site's state in a run has changed. The text is the state as reported to the centre. */
+    STATE,
+    /** The site is about to share masks in a run for the first time. The text is the fingerprint of its data. */
+    SHARING,
+    /** The details count the masks, numbers of class statistics, answers and events sent in a run so far. */
+    SENT,
+    /** The run is finished, replaced, or has been absent for a day. This ends its approval. */
+    CLOSED,
+    /** A restriction could not be saved. It could have been any, so this ends all approvals and acts as a copy alarm. */
+    LOST,
+    /** Never written; represents a line that cannot be parsed, such as one truncated by a power failure. */
+    UNREADABLE
+}

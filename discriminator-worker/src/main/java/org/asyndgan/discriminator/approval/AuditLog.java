@@ -1,0 +1,318 @@
+package org.asyndgan.discriminator.approval;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An append-only file of JSON lines, one {@link AuditEntry} per line.
+ *
+ * <p>Several processes may append: each entry is one synchronous write in append mode. Every query first reads any
+ * newly appended entries. Thread-safe. All methods throw {@link CodedException} ADG-434 if the file cannot be read.
+ *
+ * <p>A reserve file beside the log holds disk space for {@linkplain #appendRestriction restrictions}. If even that does
+ * not help, the reserve is deleted, which needs no space. A log without its reserve has {@link AuditEvent#LOST} an entry.
+ */
+public final class AuditLog {
+
+    private static final String PREFIX = "site-";
+    private static final String SUFFIX = ".audit.jsonl";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int RESERVE_BYTES = 32 * 1024;
+    private static final int MAX_RECENT_ENTRIES = 1000;
+
+    private final Path file;
+    private final String site;
+    private final Path reserve;
+    private final Appender appender;
+    private final SiteHistory history = new SiteHistory();
+    private final Deque<AuditEntry> recent = new ArrayDeque<>();
+    private long size;
+
+    /** The offset after the last complete line that was read. */
+    private long position;
+
+    private boolean endsInPartialLine;
+
+    /** Whether the history already reflects that the reserve is missing. */
+    private boolean isLossApplied;
+
+    /** Whether an entry was lost while the reserve could not be deleted, as on a read-only disk. */
+    private boolean hasUnmarkedLoss;
+
+    /** Opens a site's log in a state folder. The file is created with the first entry. */
+    public AuditLog(Path state, String site) {
+        this(state, site, AuditLog::appendDurably);
+    }
+
+    /** Opens a log that writes its lines through {@code appender}, so that a simulation can make writes fail. */
+    public AuditLog(Path state, String site, Appender appender) {
+        this.file = state.resolve(PREFIX + site + SUFFIX).toAbsolutePath();
+        this.site = site;
+        this.reserve = sibling(".audit.reserve");
+        this.appender = appender;
+    }
+
+    /**
+     * Opens the log that a site's worker has created in a state folder.
+     *
+     * @param site may be empty if the folder contains only one site's log
+     * @throws CodedException ADG-435 unless exactly one log matches
+     */
+    public static AuditLog existing(Path state, Optional<String> site) {
+        List<String> sites = sitesIn(state);
+        List<String> matching = sites.stream()
+                .filter(name -> site.map(name::equals).orElse(true))
+                .toList();
+        if (matching.size() != 1) {
+            throw new CodedException(
+                    ErrorCode.AUDIT_LOG_NOT_FOUND,
+                    "The folder " + state.toAbsolutePath()
+                            + (sites.isEmpty()
+                                    ? " contains no audit log. Start the site's worker first, and use the same --state."
+                                    : " has the audit logs of the sites " + sites + ". Choose one with --name."));
+        }
+        return new AuditLog(state, matching.get(0));
+    }
+
+    private static List<String> sitesIn(Path state) {
+        try (Stream<Path> files = Files.list(state)) {
+            return files.map(path -> path.getFileName().toString())
+                    .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))
+                    .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw unusable(state, "read", e);
+        }
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    Path sibling(String suffix) {
+        return file.resolveSibling(PREFIX + site + suffix);
+    }
+
+    /**
+     * Appends an entry and returns once it is on disk.
+     *
+     * @throws CodedException ADG-434 if it cannot be written; it then has no effect
+     */
+    public synchronized void append(AuditEntry entry) {
+        try {
+            write(entry, RESERVE_BYTES);
+        } catch (IOException e) {
+            throw unusable(file, "written", e);
+        }
+    }
+
+    /** Appends an entry on which no decision depends. If it cannot be written, logs a warning and returns false. */
+    public boolean tryAppend(AuditEntry entry) {
+        try {
+            append(entry);
+            return true;
+        } catch (CodedException e) {
+            LoggerFactory.getLogger(AuditLog.class)
+                    .warn("Not saved: entry={} run={} because={}", entry.type(), entry.run(), e.getMessage());
+            return false;
+        }
+    }
+
+    /**
+     * Appends an entry that must hold even on a full disk: a pause, a decline, or the end of a run.
+     *
+     * @throws CodedException ADG-434 if it cannot be written. It still takes effect in this process, and unless the
+     *     folder is read-only, every process finds an entry {@link AuditEvent#LOST}, also after a restart
+     */
+    public synchronized void appendRestriction(AuditEntry entry) {
+        try {
+            writeUsingReserve(entry);
+        } catch (IOException e) {
+            hasUnmarkedLoss = !deleteReserve();
+            apply(lost());
+            apply(entry);
+            isLossApplied = true;
+            if (hasUnmarkedLoss) {
+                throw unusable(file, "written", e);
+            }
+            throw new CodedException(
+                    ErrorCode.AUDIT_LOG_UNUSABLE,
+                    "The audit log at " + file + " cannot be written: " + FileErrors.reason(e)
+                            + ". The site is paused and all approvals have ended. Free disk space, then repeat any decline.",
+                    e);
+        }
+    }
+
+    private void writeUsingReserve(AuditEntry entry) throws IOException {
+        try {
+            write(entry, 0);
+        } catch (IOException e) {
+            Files.write(reserve, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+            write(entry, 0);
+        }
+    }
+
+    private boolean deleteReserve() {
+        try {
+            Files.deleteIfExists(reserve);
+            AtomicFile.syncFolder(file.getParent());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Records any earlier loss and restores the reserve first, so that no entry can hide the loss or take the space. */
+    private void write(AuditEntry entry, int reserveBytes) throws IOException {
+        refresh();
+        if (hasUnmarkedLoss || isReserveMissing()) {
+            writeLine(lost());
+        }
+        if (!Files.exists(reserve) || Files.size(reserve) < reserveBytes) {
+            Files.createDirectories(file.getParent());
+            Files.write(reserve, new byte[reserveBytes]);
+        }
+        writeLine(entry);
+    }
+
+    private void writeLine(AuditEntry entry) throws IOException {
+        String line = (endsInPartialLine ? "\n" : "") + JSON.writeValueAsString(entry) + "\n";
+        appender.append(file, line.getBytes(UTF_8));
+        refresh();
+    }
+
+    private static void appendDurably(Path file, byte[] line) throws IOException {
+        // Files.write would split a long line into several writes.
+        try (var out = Files.newOutputStream(file, CREATE, APPEND, DSYNC)) {
+            out.write(line);
+        }
+    }
+
+    private static AuditEntry lost() {
+        return AuditEntry.of(
+                AuditEvent.LOST,
+                AuditEntry.WORKER,
+                "the site's audit log has lost an entry (" + ErrorCode.AUDIT_LOG_UNUSABLE + ")");
+    }
+
+    /** The effect of all entries so far. */
+    public synchronized SiteHistory history() {
+        refresh();
+        return history;
+    }
+
+    /** The latest {@value #MAX_RECENT_ENTRIES} entries, oldest first, without their run files. */
+    public synchronized List<AuditEntry> entries() {
+        refresh();
+        return List.copyOf(recent);
+    }
+
+    /** The number of entries, which never decreases. Cheap enough to poll. */
+    public synchronized long size() {
+        refresh();
+        return size;
+    }
+
+    private void refresh() {
+        try {
+            long length = Files.exists(file) ? Files.size(file) : 0;
+            // If the file was rotated, read the new one from the start.
+            position = length < position ? 0 : position;
+            endsInPartialLine = false;
+            if (length > position) {
+                readNewLines();
+            }
+        } catch (IOException e) {
+            throw unusable(file, "read", e);
+        }
+        if (!isLossApplied && isReserveMissing()) {
+            apply(lost());
+            isLossApplied = true;
+        }
+    }
+
+    private boolean isReserveMissing() {
+        return position > 0 && !Files.exists(reserve);
+    }
+
+    private void readNewLines() throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            in.skipNBytes(position);
+            var line = new ByteArrayOutputStream();
+            for (int next = in.read(); next >= 0; next = in.read()) {
+                if (next != '\n') {
+                    line.write(next);
+                    continue;
+                }
+                if (line.size() > 0) {
+                    AuditEntry entry = parse(line.toString(UTF_8));
+                    apply(entry);
+                    isLossApplied = false;
+                    hasUnmarkedLoss &= entry.type() != AuditEvent.LOST;
+                }
+                position += line.size() + 1;
+                line.reset();
+            }
+            endsInPartialLine = line.size() > 0;
+        }
+    }
+
+    private void apply(AuditEntry entry) {
+        history.apply(entry);
+        size++;
+        recent.add(entry.withRunFile(""));
+        if (recent.size() > MAX_RECENT_ENTRIES) {
+            recent.remove();
+        }
+    }
+
+    private static AuditEntry parse(String line) {
+        AuditEntry unreadable = new AuditEntry("", AuditEvent.UNREADABLE, "", "", "", line, Map.of(), "");
+        try {
+            return Optional.ofNullable(JSON.readValue(line, AuditEntry.class)).orElse(unreadable);
+        } catch (JsonProcessingException e) {
+            return unreadable;
+        }
+    }
+
+    private static CodedException unusable(Path path, String verb, IOException cause) {
+        return new CodedException(
+                ErrorCode.AUDIT_LOG_UNUSABLE,
+                "The audit log at " + path + " cannot be " + verb + ": " + FileErrors.reason(cause)
+                        + ". Run the command as the same user as the site's worker, and check the free disk space.",
+                cause);
+    }
+
+    /** Appends a line to a file in one write, and creates the file if necessary. */
+    @FunctionalInterface
+    public interface Appender {
+        void append(Path file, byte[] line) throws IOException;
+    }
+}

@@ -1,0 +1,29 @@
+package org.asyndgan.discriminator.approval;
+
+import java.util.List;
+
+/**
+ * The information for deciding on a run, shown by both the site's page and {@code asyndgan runs}.
+ *
+ * @param sha256 the hash that an approval must quote. It covers the run file, the summary, and the site's settings and data
+ * @param state the site's latest state in the run with its reason, {@code closed}, or advice on an undelivered decline
+ * @param decision the latest decision, with its author and time; empty if there is none
+ * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current
+ *     terms
+ * @param isDeclinable whether no person has declined the run
+ * @param summary what would leave the site, or why the site cannot join
+ * @param comparedWith name of the last approved run; empty if there is none
+ * @param differences changes from that run and the site's settings at that time, such as {@code steps: 10000 -> 20000}
+ */
+public record RunReview(
+        String run,
+        String sha256,
+        String state,
+        String decision,
+        boolean isApprovable,
+        boolean isDeclinable,
+        String summary,
+        String comparedWith,
+        List<String> differences,
+        String runFile,
+        String runFileSha256) {}

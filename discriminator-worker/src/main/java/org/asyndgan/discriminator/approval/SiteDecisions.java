@@ -1,0 +1,91 @@
+package org.asyndgan.discriminator.approval;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.Sha256;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.RunSettings;
+
+/** A person's decisions on a site's runs, written to its audit log. {@link SiteHistory} defines their effect. Thread-safe. */
+public record SiteDecisions(AuditLog log) {
+
+    /** The hash that identifies a run, as {@code sha256sum run.json} prints it. */
+    public static String sha256(RunSettings run) {
+        return Sha256.hex(run.toJson().getBytes(UTF_8));
+    }
+
+    /**
+     * Approves a run under the terms that a person has read.
+     *
+     * @param sha256 the {@linkplain RunReview#sha256 hash of that review}
+     * @throws CodedException ADG-436 if no run has this name or its latest review has a different hash, ADG-437
+     *     if the site cannot join it, ADG-434 if the log cannot be written
+     */
+    public void approve(String run, String sha256, String by) {
+        AuditEntry seen = log.history().seen(run);
+        String expected = review(run).sha256();
+        if (!expected.equalsIgnoreCase(sha256)) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_SEEN,
+                    "The review of run " + run + " does not have the SHA-256 " + sha256
+                            + "; the run or the site's settings or data may have changed. Read it again with"
+                            + " `asyndgan runs show " + run + "`, and pass the hash after \"To approve\".");
+        }
+        if (!log.history().isOpen(run, seen.sha256())) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_APPROVABLE, "Run " + run + " cannot be approved, because it is closed.");
+        }
+        if (seen.details().isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_APPROVABLE,
+                    "Run " + run + " cannot be approved, because the site cannot join it: " + seen.text());
+        }
+        log.append(AuditEntry.of(AuditEvent.APPROVED, by, expected)
+                .about(run, seen.sha256())
+                .withDetails(seen.details()));
+    }
+
+    /**
+     * Declines a run, or withdraws its approval.
+     *
+     * @param note a comment, which is never published
+     * @throws CodedException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
+     */
+    public void decline(String run, String by, String note) {
+        log.appendRestriction(AuditEntry.of(AuditEvent.DECLINED, by, note)
+                .about(run, log.history().seen(run).sha256()));
+    }
+
+    /** Called once the brokers have stored a state. Records it if it withdraws the site from a run that it had joined. */
+    public void published(RunSettings run, Participation state) {
+        if (state.is(ParticipationState.DECLINED) && log.history().isInUse(run.name())) {
+            log.tryAppend(AuditEntry.of(AuditEvent.WITHDRAWN, AuditEntry.WORKER, state.toString())
+                    .about(run.name(), sha256(run)));
+        }
+    }
+
+    /** Returns the entry that paused or shut down the site; empty if the site has been resumed since. */
+    public Optional<AuditEntry> pause() {
+        return log.history().pause();
+    }
+
+    /** Returns the latest review for each run name, most recent first. */
+    public List<RunReview> reviews() {
+        return log.history().reviews();
+    }
+
+    /** Returns the latest review of a run. Throws ADG-436 if the site has not seen the run. */
+    public RunReview review(String run) {
+        return log.history().review(run);
+    }
+
+    /** The example masks of the open runs. */
+    public MaskExamples examples() {
+        return new MaskExamples(log.sibling(".examples"));
+    }
+}

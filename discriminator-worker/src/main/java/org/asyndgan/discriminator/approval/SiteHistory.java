@@ -1,0 +1,338 @@
+package org.asyndgan.discriminator.approval;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.Sha256;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * The current effect of all entries of an audit log. Its size depends on the number of runs, not of entries. Thread-safe.
+ *
+ * <p>An approval is bound to the run file and to its <i>terms</i>: the site's settings and a fingerprint of its data. It
+ * ends when the run is closed, replaced or declined. Only a person's approval ends a decline. A decline also ends all
+ * automatic approvals, because the centre may have opened the same run under another name.
+ */
+public final class SiteHistory {
+
+    /** Maximum number of new runs that a site reviews in a burst, because anyone at the centre can open runs. */
+    public static final int MAX_UNDECIDED_RUNS = 20;
+
+    /** By name, in the order of their latest reviews. */
+    private final Map<String, Run> runs = new LinkedHashMap<>();
+
+    // These three are keyed by the run file's hash, so that they outlast a replacement of the file.
+    private final Set<String> declinedFiles = new HashSet<>();
+    private final Map<String, String> sharedData = new HashMap<>();
+    private final Map<String, Map<String, String>> sent = new HashMap<>();
+
+    /** The two latest distinct reviews that were approved, latest first. */
+    private final List<AuditEntry> approvedReviews = new ArrayList<>();
+
+    private final NewRunLimit newRuns = new NewRunLimit();
+    private Optional<AuditEntry> pause = Optional.empty();
+    private boolean hasCopyAlarm;
+    private boolean isLatestDecisionADecline;
+    private long resumptions;
+    private long approvals;
+
+    synchronized void apply(AuditEntry entry) {
+        switch (entry.type()) {
+            case SEEN -> applyReview(entry);
+            case APPROVED, AUTO_APPROVED ->
+                openRun(entry.run(), entry.sha256()).ifPresent(run -> applyApproval(run, entry));
+            case DECLINED -> applyDecline(entry);
+            case STATE, WITHDRAWN -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.applyState(entry));
+            case CLOSED -> openRun(entry.run(), entry.sha256()).ifPresent(Run::close);
+            case SHARING -> {
+                sharedData.putIfAbsent(entry.sha256(), entry.text());
+                openRun(entry.run(), entry.sha256()).ifPresent(run -> run.isInUse = true);
+            }
+            case SENT -> sent.put(entry.sha256(), entry.details());
+            case PAUSED, SHUT_DOWN -> {
+                pause = Optional.of(entry);
+                hasCopyAlarm |=
+                        entry.by().equals(AuditEntry.WORKER) && entry.text().equals(Participation.COPY_ALARM.reason());
+            }
+            case LOST -> {
+                pause = Optional.of(pause.orElse(entry));
+                hasCopyAlarm = true;
+                runs.values().forEach(run -> run.approval = Optional.empty());
+            }
+            case RESUMED -> {
+                resumptions += pause.isPresent() ? 1 : 0;
+                pause = Optional.empty();
+                hasCopyAlarm = false;
+                newRuns.reset();
+            }
+            case STARTED, UNREADABLE -> {}
+        }
+    }
+
+    private void applyReview(AuditEntry seen) {
+        boolean isNew = !isOpen(seen.run(), seen.sha256());
+        Run run = Objects.requireNonNullElseGet(runs.remove(seen.run()), Run::new);
+        runs.put(seen.run(), run);
+        run.seen = seen;
+        run.reviews++;
+        if (isNew) {
+            newRuns.add(seen);
+            run.isOpen = true;
+            run.state = "seen";
+            run.approval = Optional.empty();
+        }
+    }
+
+    private void applyApproval(Run run, AuditEntry approval) {
+        if (approval.type() == AuditEvent.APPROVED) {
+            // The worker may have appended another review between the command's check and its entry.
+            if (!approval.text().equals(run.reviewHash())) {
+                return;
+            }
+            resumptions += isDeclined(approval.run(), approval.sha256()) ? 1 : 0;
+            approvals++;
+            run.isDeclined = false;
+            declinedFiles.remove(approval.sha256());
+            isLatestDecisionADecline = false;
+            newRuns.reset();
+        } else if (isLatestDecisionADecline) {
+            // The decline came between the worker's check and its entry.
+            return;
+        }
+        run.approval = Optional.of(approval);
+        run.decision = describe(approval);
+        approvedReviews.removeIf(earlier -> hasSameTerms(earlier, run.seen));
+        approvedReviews.add(0, run.seen);
+        if (approvedReviews.size() > 2) {
+            approvedReviews.remove(2);
+        }
+    }
+
+    private void applyDecline(AuditEntry decline) {
+        declinedFiles.add(decline.sha256());
+        isLatestDecisionADecline = true;
+        newRuns.reset();
+        runs.values().forEach(Run::endAutomaticApproval);
+        Run run = runs.get(decline.run());
+        if (run != null) {
+            run.isDeclined = true;
+            run.approval = Optional.empty();
+            run.decision = describe(decline);
+        }
+    }
+
+    private static String describe(AuditEntry decision) {
+        return decision.type().name().toLowerCase(Locale.ROOT).replace('_', '-') + " by " + decision.by() + " at "
+                + decision.at();
+    }
+
+    private static boolean hasSameTerms(AuditEntry one, AuditEntry other) {
+        return one.sha256().equals(other.sha256()) && one.details().equals(other.details());
+    }
+
+    /** Returns the entry that paused or shut down the site; empty if the site has been resumed since. */
+    public synchronized Optional<AuditEntry> pause() {
+        return pause;
+    }
+
+    /** Whether the copy check has paused the site and no person has resumed it since. */
+    public synchronized boolean hasCopyAlarm() {
+        return hasCopyAlarm;
+    }
+
+    /** Whether a person has declined a run and has not approved one since. */
+    public synchronized boolean isLatestDecisionADecline() {
+        return isLatestDecisionADecline;
+    }
+
+    /** Whether new runs must wait. A person's approval, decline or resumption resets the limit. */
+    public synchronized boolean hasTooManyNewRuns(Instant now) {
+        return newRuns.isReached(now);
+    }
+
+    /** How often a person has ended a pause or a decline. Files may have been deleted in each. */
+    public synchronized long resumptions() {
+        return resumptions;
+    }
+
+    /** How often a person has approved a run. */
+    public synchronized long approvals() {
+        return approvals;
+    }
+
+    /** Whether this run file has been reviewed, and has been neither closed nor replaced since. */
+    public synchronized boolean isOpen(String name, String sha256) {
+        return openRun(name, sha256).isPresent();
+    }
+
+    /** A decline applies to every run file of that name, so that a centre cannot bypass it by swapping the file. */
+    public synchronized boolean isDeclined(String name, String sha256) {
+        return declinedFiles.contains(sha256) || (runs.containsKey(name) && runs.get(name).isDeclined);
+    }
+
+    /** Returns the entry, by a person or automatic, that currently approves a run file under these terms. */
+    public synchronized Optional<AuditEntry> approval(String name, String sha256, Map<String, String> terms) {
+        return openRun(name, sha256).flatMap(run -> run.approval).filter(entry -> entry.details()
+                .equals(terms));
+    }
+
+    /** Whether the site has joined a run and has published no decline since. */
+    synchronized boolean isInUse(String name) {
+        return runs.containsKey(name) && runs.get(name).isInUse;
+    }
+
+    /** If a person has declined a run in which the centre still uses the site, says so and what to do. */
+    public synchronized Optional<String> undeliveredDecline(String name) {
+        return runs.containsKey(name) ? runs.get(name).undeliveredDecline() : Optional.empty();
+    }
+
+    /** The latest recorded state in a run; empty if there is none. */
+    public synchronized String state(String name) {
+        return runs.containsKey(name) ? runs.get(name).state : "";
+    }
+
+    /** The fingerprint of the data with which the site first joined a run; empty if it never has. */
+    public synchronized Optional<String> sharedData(String sha256) {
+        return Optional.ofNullable(sharedData.get(sha256));
+    }
+
+    /** The details of the latest {@link AuditEvent#SENT} entry of a run file. */
+    public synchronized Map<String, String> sent(String sha256) {
+        return sent.getOrDefault(sha256, Map.of());
+    }
+
+    /** The latest {@link AuditEvent#SEEN} entry of each open run. */
+    public synchronized List<AuditEntry> openRuns() {
+        return runs.values().stream()
+                .filter(run -> run.isOpen)
+                .map(run -> run.seen)
+                .toList();
+    }
+
+    /** The latest {@link AuditEvent#SEEN} entry of a run. Throws ADG-436 if there is none. */
+    public synchronized AuditEntry seen(String name) {
+        if (!runs.containsKey(name)) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_SEEN,
+                    "The site has not seen run " + name + "; known runs are " + runs.keySet()
+                            + ". A run appears once the centre has opened it and the site's worker is running.");
+        }
+        return runs.get(name).seen;
+    }
+
+    synchronized List<RunReview> reviews() {
+        List<String> names = new ArrayList<>(runs.keySet());
+        Collections.reverse(names);
+        return names.stream().map(this::review).toList();
+    }
+
+    synchronized RunReview review(String name) {
+        AuditEntry seen = seen(name);
+        Run run = runs.get(name);
+        boolean isJoinable = run.isOpen && !seen.details().isEmpty();
+        boolean isApproved = approval(name, seen.sha256(), seen.details()).stream()
+                .anyMatch(entry -> entry.type() == AuditEvent.APPROVED);
+        Optional<AuditEntry> earlier = approvedReviews.stream()
+                .filter(other -> !hasSameTerms(other, seen))
+                .findFirst();
+        return new RunReview(
+                name,
+                run.reviewHash(),
+                run.undeliveredDecline().map(advice -> "declined. " + advice).orElse(run.state),
+                run.decision,
+                isJoinable && !isApproved,
+                !isDeclined(name, seen.sha256()),
+                seen.text(),
+                earlier.map(AuditEntry::run).orElse(""),
+                earlier.map(approved -> differences(approved, seen)).orElse(List.of()),
+                seen.runFile(),
+                seen.sha256());
+    }
+
+    private static List<String> differences(AuditEntry approved, AuditEntry seen) {
+        Map<String, Object> before = new TreeMap<>(RunSettings.valuesIn(approved.runFile()));
+        Map<String, Object> now = new TreeMap<>(RunSettings.valuesIn(seen.runFile()));
+        if (!seen.details().isEmpty()) {
+            before.putAll(approved.details());
+            now.putAll(seen.details());
+        }
+        Set<String> names = new TreeSet<>(before.keySet());
+        names.addAll(now.keySet());
+        names.remove("name");
+        return names.stream()
+                .filter(name -> !before.getOrDefault(name, "").equals(now.getOrDefault(name, "")))
+                .map(name ->
+                        name + ": " + before.getOrDefault(name, "not set") + " -> " + now.getOrDefault(name, "not set"))
+                .toList();
+    }
+
+    private Optional<Run> openRun(String name, String sha256) {
+        Run run = runs.get(name);
+        return run != null && run.isOpen && run.seen.sha256().equals(sha256) ? Optional.of(run) : Optional.empty();
+    }
+
+    private static final class Run {
+        AuditEntry seen;
+        long reviews;
+        boolean isOpen;
+        boolean isDeclined;
+        boolean isInUse;
+        Optional<AuditEntry> approval = Optional.empty();
+        String decision = "";
+        String state = "";
+
+        void endAutomaticApproval() {
+            if (approval.isPresent() && approval.get().type() == AuditEvent.AUTO_APPROVED) {
+                approval = Optional.empty();
+                decision = "";
+            }
+        }
+
+        void close() {
+            isOpen = false;
+            state = "closed";
+        }
+
+        void applyState(AuditEntry entry) {
+            state = entry.text();
+            if (entry.type() == AuditEvent.WITHDRAWN) {
+                isInUse = false;
+            } else if (state.equals(Participation.JOINED.toString())) {
+                isInUse = true;
+            }
+        }
+
+        Optional<String> undeliveredDecline() {
+            if (!isDeclined || !isInUse) {
+                return Optional.empty();
+            }
+            if (!isOpen) {
+                return Optional.of("The centre was not told before the run closed, so its data set may include the"
+                        + " site. Contact the centre.");
+            }
+            return Optional.of("The centre has not been told yet, so the site is still in the data set. Keep the site's"
+                    + " worker running and connected until `asyndgan runs` no longer says so, or contact the centre.");
+        }
+
+        /** Includes the number of reviews, so that a hash cannot be used again for a reopened run. */
+        String reviewHash() {
+            String content = reviews + "\n" + seen.sha256() + "\n" + seen.details() + "\n" + seen.text();
+            return Sha256.hex(content.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+}

@@ -1,0 +1,325 @@
+package org.asyndgan.discriminator.algorithm.copycheck;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.RUN;
+import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.head;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Alarm;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Kind;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Mode;
+import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CopyCheckTest {
+
+    private static final int PATIENTS = 20;
+
+    private final TexturedSite site = TexturedSite.of(RUN, PATIENTS);
+    private final CopyCheck check = site.check(Mode.PAUSE, List.of());
+
+    static Stream<Named<UnaryOperator<FloatTensor>>> disguises() {
+        return Stream.of(
+                Named.of("exact", image -> image),
+                Named.of("noisy", image -> noisy(image, 0.07)),
+                Named.of("shifted by 1", image -> shifted(image, 1, 0)),
+                Named.of("shifted by 3", image -> shifted(image, -3, 3)),
+                Named.of("mirrored", Dihedral.LEFT_RIGHT::of),
+                Named.of("dimmed", image -> map(image, i -> 0.3 * image.at(i) - 0.5)),
+                Named.of("inverted", image -> image.times(-1)),
+                Named.of(
+                        "all",
+                        image -> noisy(
+                                shifted(Dihedral.LEFT_RIGHT.of(image), 2, -1).times(0.7), 0.05)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("disguises")
+    void findsACopyUnderAnotherPatientsMask(UnaryOperator<FloatTensor> disguise) {
+        for (int image = 0; image < PATIENTS; image++) {
+            Optional<Alarm> alarm =
+                    check.check(site.batch(0, (image + 1) % PATIENTS, disguise.apply(site.real(image))));
+
+            assertThat(alarm.map(Alarm::image)).hasValue(image);
+            assertThat(alarm.map(Alarm::kind)).hasValue(Kind.COPY);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32, 1", "96, 1", "128, 3"})
+    void findsARotatedCopyAtAnySizeIfTheRunRotatesImages(int size, int channels) {
+        RunSettings run = RUN.with(Map.of(
+                "image.size",
+                size,
+                "image.channels",
+                channels == 1 ? Modality.GREY : Modality.RGB,
+                "image.symmetry",
+                "DIHEDRAL"));
+        TexturedSite other = TexturedSite.of(run, 8);
+        FloatTensor copy = shifted(new Dihedral(5).of(other.real(3)), size / 32, 0);
+
+        assertThat(other.check(Mode.PAUSE, List.of())
+                        .check(other.batch(0, 0, copy))
+                        .map(Alarm::image))
+                .hasValue(3);
+    }
+
+    @Test
+    void findsACopyOfAnImageWhoseDetailIsNotKept() {
+        int last = CopyCheck.KEPT_DETAILS;
+        TexturedSite large = TexturedSite.of(RUN, last + 1);
+
+        Optional<Alarm> alarm =
+                large.check(Mode.PAUSE, List.of()).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
+
+        assertThat(alarm.map(Alarm::image)).hasValue(last);
+    }
+
+    @Test
+    void ignoresConstantImages() {
+        TrainingSample head = head(RUN, 0, 0);
+        TrainingSample blank = new TrainingSample(map(head.image(), i -> -0.3), head.labels());
+        TexturedSite empty = TexturedSite.of(RUN, List.of(blank, blank));
+        CopyCheck ofEmpty = empty.check(Mode.PAUSE, List.of());
+        TexturedSite mixed = TexturedSite.of(RUN, List.of(blank, head, blank));
+        CopyCheck ofMixed = mixed.check(Mode.PAUSE, List.of());
+
+        assertThat(ofEmpty.check(empty.batch(0, 0, blank.image(), head.image())))
+                .isEmpty();
+        assertThat(ofEmpty.summary()).isEqualTo(new CopyCheck.Summary(2, 0, 0, 0.8));
+        assertThat(ofMixed.check(mixed.batch(0, 1, blank.image()))).isEmpty();
+        assertThat(ofMixed.check(mixed.batch(0, 0, head.image())).map(Alarm::image))
+                .hasValue(1);
+    }
+
+    @Test
+    void ignoresASliceWithOnlyAFewPixelsOfTissue() {
+        TrainingSample head = head(RUN, 0, 0);
+        FloatTensor speck = map(head.image(), i -> i / 64 / 3 == 10 && i % 64 / 3 == 10 ? 0.5 : -1);
+        TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(speck, head.labels()), head));
+
+        assertThat(site.check(Mode.PAUSE, List.of()).check(site.batch(0, 0, speck)))
+                .isEmpty();
+    }
+
+    @Test
+    void reportsItselfAsOffIfItSkipsMostImages() {
+        TrainingSample head = head(RUN, 0, 0);
+        var speck = new TrainingSample(map(head.image(), i -> i == 650 ? 0.5 : -1), head.labels());
+
+        assertThat(TexturedSite.of(RUN, List.of(speck, speck, head))
+                        .check(Mode.REPORT, List.of())
+                        .status())
+                .isEqualTo(CopyCheckStatus.OFF);
+        assertThat(TexturedSite.of(RUN, List.of(speck, head))
+                        .check(Mode.REPORT, List.of())
+                        .status())
+                .isEqualTo(CopyCheckStatus.NO_ALARM);
+    }
+
+    @Test
+    void needsACloserMatchInASliceWithLittleTissue() {
+        TrainingSample head = head(RUN, 0, 0);
+        FloatTensor tip = tip(head.image());
+        TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(tip, head.labels()), head));
+        CopyCheck ofTip = site.check(Mode.PAUSE, List.of());
+        FloatTensor lookalike = mixed(tip, map(tip, i -> tip.at(i) > -1 && i % 64 < 32 ? 0.9 : -1), 0.42);
+
+        assertThat(ofTip.check(site.batch(0, 0, lookalike))).isEmpty();
+        assertThat(ofTip.summary().closest()).isBetween(0.8, 0.9);
+        assertThat(ofTip.summary().threshold()).isEqualTo(0.9);
+        assertThat(ofTip.check(site.batch(1, 0, noisy(shifted(tip, 2, -1), 0.05)))
+                        .map(Alarm::image))
+                .hasValue(0);
+    }
+
+    @Test
+    void findsOneCopiedChannelAtASiteThatLacksAnother() {
+        RunSettings run = RUN.with("image.channels", List.of("T1", "T1c", "T2", "FLAIR"));
+        int plane = 64 * 64;
+        IntFunction<FloatTensor> channels = seed -> {
+            float[] pixels = new float[4 * plane];
+            for (int c = 1; c < 4; c++) {
+                System.arraycopy(head(RUN, seed % 8, 10 * seed + c).image().toArray(), 0, pixels, c * plane, plane);
+            }
+            return FloatTensor.adopt(pixels, 4, 64, 64);
+        };
+        TexturedSite lacking = TexturedSite.of(
+                run,
+                IntStream.range(0, 8)
+                        .mapToObj(i -> new TrainingSample(
+                                channels.apply(i), head(RUN, i, i).labels()))
+                        .toList());
+        CopyCheck ofLacking = lacking.check(Mode.PAUSE, List.of());
+        FloatTensor honest = noisy(channels.apply(8), 0.05);
+        FloatTensor real = lacking.real(5);
+
+        assertThat(ofLacking.check(lacking.batch(0, 0, honest))).isEmpty();
+        assertThat(ofLacking
+                        .check(lacking.batch(0, 0, map(honest, i -> (i / plane == 2 ? real : honest).at(i))))
+                        .map(Alarm::image))
+                .hasValue(5);
+    }
+
+    @Test
+    void checksEveryImageOfABatch() {
+        FloatTensor honest = head(RUN, 0, 100).image();
+
+        assertThat(check.check(site.batch(0, 0, honest, honest, site.real(7))).map(Alarm::image))
+                .hasValue(7);
+        assertThat(check.summary().images()).isEqualTo(3);
+        assertThat(check.summary().alarms()).isEqualTo(1);
+        assertThat(check.summary().closest()).isGreaterThan(0.99);
+    }
+
+    @Test
+    void passesImagesThatOnlyFollowAPatientsMask() {
+        for (int step = 0; step < 10 * PATIENTS; step++) {
+            check.check(site.batch(
+                    step,
+                    step % PATIENTS,
+                    head(RUN, step % PATIENTS, 100 + step).image()));
+        }
+
+        assertThat(check.summary().alarms()).isZero();
+        assertThat(check.summary().closest()).isLessThan(0.5);
+    }
+
+    @Test
+    void passesImagesThatShowNothingBeyondTheirMask() {
+        TrainingSample head = head(RUN, 0, 0);
+        var flat = new TrainingSample(map(head.image(), i -> head.labels().at(i) - 0.5), head.labels());
+        var black = new TrainingSample(map(head.image(), i -> -1), head.labels());
+        TexturedSite empty = TexturedSite.of(RUN, List.of(flat, black));
+        CopyCheck ofEmpty = empty.check(Mode.PAUSE, List.of());
+
+        assertThat(ofEmpty.check(empty.batch(0, 0, flat.image(), black.image())))
+                .isEmpty();
+        assertThat(ofEmpty.summary().closest()).isZero();
+    }
+
+    @Test
+    void raisesAnAlarmWhenGrainyQueriesConvergeOnOneImage() {
+        List<Alarm> alarms = new ArrayList<>();
+        for (int step = 0; step < 16; step++) {
+            assertThat(alarms).isEmpty();
+            check.check(site.batch(step, 4, resembling(4))).ifPresent(alarms::add);
+        }
+
+        assertThat(alarms).singleElement().satisfies(alarm -> {
+            assertThat(alarm.kind()).isEqualTo(Kind.CONVERGENCE);
+            assertThat(alarm.image()).isEqualTo(4);
+            assertThat(alarm.correlation()).isBetween(0.5, 0.8);
+        });
+        assertThat(check.check(site.batch(16, 4, resembling(4)))).isEmpty();
+    }
+
+    @Test
+    void passesTheSameResemblanceIfAllMasksAreUsedEquallyOften() {
+        for (int step = 0; step < 20 * PATIENTS; step++) {
+            check.check(site.batch(step, step % PATIENTS, resembling(step % PATIENTS)));
+        }
+
+        assertThat(check.summary().alarms()).isZero();
+        assertThat(check.summary().closest()).isGreaterThan(0.6);
+    }
+
+    @Test
+    void raisesTheThresholdIfDifferentPatientsAreAlike() {
+        TexturedSite alike = TexturedSite.of(RUN, slices(1, 16));
+        List<String> different = IntStream.range(0, 16).mapToObj(i -> "p" + i).toList();
+
+        assertThat(alike.check(Mode.PAUSE, different).summary().threshold()).isBetween(0.88, 0.98);
+        assertThat(alike.check(Mode.PAUSE, Collections.nCopies(16, "p"))
+                        .summary()
+                        .threshold())
+                .isEqualTo(0.8);
+    }
+
+    @Test
+    void keepsTheThresholdDespiteUnnamedNeighbouringSlicesAndDuplicates() {
+        List<TrainingSample> twice =
+                IntStream.range(0, 16).mapToObj(i -> head(RUN, i % 8, i % 8)).toList();
+
+        for (List<TrainingSample> samples : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
+            assertThat(TexturedSite.of(RUN, samples)
+                            .check(Mode.PAUSE, List.of())
+                            .summary()
+                            .threshold())
+                    .isEqualTo(0.8);
+        }
+    }
+
+    @Test
+    void findsACopyAmongMoreImagesThanItCaches() {
+        TexturedSite large = TexturedSite.of(RUN, 600);
+        CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+
+        for (int image = 0; image < 600; image += 5) {
+            assertThat(ofLarge.check(large.batch(0, 1, large.real(image))).map(Alarm::image))
+                    .hasValue(image);
+        }
+    }
+
+    /** The slices of a patient correlate by about 0.85. */
+    private static List<TrainingSample> slices(int patients, int each) {
+        return IntStream.range(0, patients * each)
+                .mapToObj(i -> {
+                    TrainingSample head = head(RUN, i / each, i / each);
+                    return new TrainingSample(
+                            mixed(head.image(), head(RUN, i / each, 100 + i).image(), 0.3), head.labels());
+                })
+                .toList();
+    }
+
+    /** The central 16 × 16 pixels on black: 6 % of the image. */
+    private static FloatTensor tip(FloatTensor image) {
+        return map(image, i -> (i / 64 + 8) / 16 == 2 && (i % 64 + 8) / 16 == 2 ? image.at(i) : -1);
+    }
+
+    /** Half a patient's texture and half another, with grain. */
+    private FloatTensor resembling(int image) {
+        return noisy(mixed(site.real(image), head(RUN, image, 100 + image).image(), 0.5), 0.05);
+    }
+
+    private static FloatTensor mixed(FloatTensor a, FloatTensor b, double shareOfB) {
+        return map(a, i -> (1 - shareOfB) * a.at(i) + shareOfB * b.at(i));
+    }
+
+    private static FloatTensor noisy(FloatTensor image, double deviation) {
+        Random random = new Random(1);
+        return map(image, i -> image.at(i) + deviation * random.nextGaussian());
+    }
+
+    private static FloatTensor shifted(FloatTensor image, int down, int right) {
+        return map(image, i -> image.at(Math.floorMod(i - down * image.dim(2) - right, image.size())));
+    }
+
+    private static FloatTensor map(FloatTensor image, IntToDoubleFunction pixel) {
+        float[] values = new float[image.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = (float) pixel.applyAsDouble(i);
+        }
+        return FloatTensor.adopt(values, image.shape());
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * The paper's comparisons in one process, without Kafka. Not part of the distribution.
- *
- * <p>{@link org.asyndgan.experiment.Experiment} repeats a comparison over seeds and folds, and writes the report.
- * {@code Gaussians} is the paper's toy problem.
- */
-package org.asyndgan.experiment;

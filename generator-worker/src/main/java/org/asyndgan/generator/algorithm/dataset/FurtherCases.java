@@ -1,0 +1,166 @@
+package org.asyndgan.generator.algorithm.dataset;
+
+import java.nio.file.Path;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.image.Style;
+import org.asyndgan.generator.algorithm.mask.MaskModel;
+import org.asyndgan.imaging.image.BinaryImage;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Chooses the masks and styles of cases that are generated after a run.
+ *
+ * @param style the style of all cases; if empty, the styles are mixed as in the run's data set
+ */
+public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed) {
+
+    private static final int MAX_ATTEMPTS = 50;
+    private static final int SEARCHED_BODIES = 32;
+    private static final int MAX_DEPTH_RATIO = 2;
+
+    /** The search ends at a body that contains this share of the labels, so that cases do not all get the largest. */
+    private static final double GOOD_COVERAGE = 0.99;
+
+    private static final double MIN_COVERAGE = 0.8;
+
+    /**
+     * Returns a view that builds a case with a new mask at each access.
+     *
+     * @param required classes, among the run's with the body, that every case must contain
+     * @throws IllegalArgumentException if the generator cannot build such masks; the view may throw it too
+     */
+    public List<Case> withNewMasks(int count, List<Integer> required) {
+        RunSettings run = file.run();
+        List<CaseMask> masks = file.masks();
+        Predicate<CaseMask> hasRequired = mask -> required.stream().allMatch(mask::contains);
+        List<Integer> templates = examples(hasRequired);
+        var model = new MaskModel(masks, run.sliceDistance(), run.image().body(), seed.at("masks"));
+        return new LazyList<>(count, number -> {
+            for (int attempt = 0; attempt < MAX_ATTEMPTS && !templates.isEmpty(); attempt++) {
+                int template = templates.get((number + attempt) % templates.size());
+                CaseMask mask = model.sample(template, (long) number * MAX_ATTEMPTS + attempt);
+                if (hasRequired.test(mask)) {
+                    return new Case(mask, styleOf(template));
+                }
+            }
+            throw new IllegalArgumentException("The generator cannot build masks with the classes "
+                    + required.stream().map(run::className).toList() + " in this style; supply them with --masks");
+        });
+    }
+
+    /** The accepted examples in a random order. A style with bodies cannot use those of a style without. */
+    private List<Integer> examples(Predicate<CaseMask> isAccepted) {
+        boolean needsBody = style.filter(Style::hasBodies).isPresent();
+        return IntStream.of(seed.at("order").permutation(file.examples().size()))
+                .filter(i -> !needsBody
+                        || file.style(file.examples().get(i).style().slug()).hasBodies())
+                .filter(i -> isAccepted.test(file.masks().get(i)))
+                .boxed()
+                .toList();
+    }
+
+    private Style styleOf(int example) {
+        return style.orElseGet(
+                () -> file.style(file.examples().get(example).style().slug()));
+    }
+
+    /**
+     * Returns a case with a user's labels. If its style needs a body, it gets that of an example.
+     *
+     * @param labels at the run's scale, without the body class
+     * @throws CodedException ADG-716 if the mask is far shorter or longer than the examples, or no body contains the labels
+     */
+    public Case withLabels(CaseMask labels, int number, Path source) {
+        requireUsualDepth(labels, source);
+        int[] order = seed.at("example").at(number).permutation(file.examples().size());
+        Style chosen = styleOf(order[0]);
+        if (!chosen.hasBodies()) {
+            return new Case(file.run().image().body() ? labels.map(BodyMask::withheld) : labels, chosen);
+        }
+        List<CaseMask> candidates = IntStream.of(order)
+                .mapToObj(file.masks()::get)
+                .filter(mask -> mask.contains(BodyMask.BODY))
+                .limit(SEARCHED_BODIES)
+                .toList();
+        CaseMask body = bodyAround(labels, candidates)
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.MASK_MISFIT,
+                        "The labels of " + source
+                                + " lie outside the bodies that the generator knows. Give the mask the"
+                                + " orientation and field of view of the sites' scans."));
+        return new Case(
+                CaseMask.generate(labels.depth(), z -> {
+                    LabelMap outline = body.slice(z);
+                    return BodyMask.added(
+                            labels.slice(z),
+                            new BinaryImage(outline.height(), outline.width(), p -> outline.at(p) > 0));
+                }),
+                chosen);
+    }
+
+    /** Finds a wrong slice spacing, such as that of a file that was saved with an identity matrix. */
+    private void requireUsualDepth(CaseMask labels, Path source) {
+        IntSummaryStatistics usual = file.examples().stream()
+                .mapToInt(example -> example.slices().size())
+                .summaryStatistics();
+        boolean isUnusual =
+                labels.depth() * MAX_DEPTH_RATIO < usual.getMin() || labels.depth() > MAX_DEPTH_RATIO * usual.getMax();
+        if (usual.getMax() > 1 && isUnusual) {
+            throw new CodedException(
+                    ErrorCode.MASK_MISFIT,
+                    source + " has a depth of " + labels.depth() + " at the generator's slice spacing of "
+                            + file.run().image().sliceSpacing() + " mm, but the run's volumes have " + usual.getMin()
+                            + " to " + usual.getMax()
+                            + " slices. Correct its spacing, or pad or crop it like the sites' scans.");
+        }
+    }
+
+    private static Optional<CaseMask> bodyAround(CaseMask labels, List<CaseMask> candidates) {
+        Optional<CaseMask> best = Optional.empty();
+        double highest = MIN_COVERAGE;
+        for (int i = 0; i < candidates.size() && highest < GOOD_COVERAGE; i++) {
+            CaseMask body = centred(candidates.get(i), labels.depth());
+            double coverage = coverage(labels, body);
+            if (coverage > highest) {
+                best = Optional.of(body);
+                highest = coverage;
+            }
+        }
+        return best;
+    }
+
+    /** Cuts a volume to this depth, or repeats its first and last slices. */
+    private static CaseMask centred(CaseMask mask, int depth) {
+        int first = (mask.depth() - depth) / 2;
+        return new CaseMask(
+                new LazyList<>(depth, z -> mask.packed().get(Math.max(0, Math.min(mask.depth() - 1, first + z)))));
+    }
+
+    private static double coverage(CaseMask labels, CaseMask body) {
+        long labelled = 0;
+        long inside = 0;
+        for (int z = 0; z < labels.depth(); z++) {
+            LabelMap slice = labels.slice(z);
+            LabelMap outline = body.slice(z);
+            for (int p = 0; p < slice.size(); p++) {
+                labelled += slice.at(p) > 0 ? 1 : 0;
+                inside += slice.at(p) > 0 && outline.at(p) > 0 ? 1 : 0;
+            }
+        }
+        return labelled == 0 ? 1 : (double) inside / labelled;
+    }
+
+    /** The input of a {@code CaseRenderer}. */
+    public record Case(CaseMask mask, Style style) {}
+}

@@ -1,0 +1,138 @@
+package org.asyndgan.generator.algorithm.dataset;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SiteShare;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.protocol.Withdrawal;
+
+/** Generates the synthetic data set from the masks and styles of the learnt sites. It depends only on the generator's state. */
+public final class SyntheticDataset {
+
+    private static final int SAMPLES_PER_WRITE = 8;
+    private static final int MAX_EXAMPLES = 5000;
+    private static final int MAX_EXAMPLE_BYTES = 32 << 20;
+
+    private final CentralGenerator generator;
+    private final RunSettings run;
+    private final DatasetPlan plan;
+    private final SampleOrigin origin;
+
+    /** Builds the masks, which can take minutes, and calls {@code progress} often meanwhile. */
+    public SyntheticDataset(CentralGenerator generator, Runnable progress) {
+        this.generator = generator;
+        this.run = generator.run();
+        this.plan = new DatasetPlan(run, generator.masks(), generator.state().learnt(run.weighting()), progress);
+        this.origin = origin();
+    }
+
+    /**
+     * Generates the samples in order, a few at a time.
+     *
+     * @return false if the consumer has ended it early, by returning false
+     */
+    public boolean samples(Predicate<List<SyntheticSample>> consumer) {
+        Seed seed = new Seed(run.seed()).at("release");
+        CaseRenderer renderer = generator.renderer();
+        int count = plan.masks().stream().mapToInt(CaseMask::depth).sum();
+        List<SyntheticSample> pending = new ArrayList<>();
+        int index = 0;
+        for (int number = 0; number < plan.masks().size(); number++) {
+            Style style = generator.style(plan.style(number));
+            int slice = 0;
+            for (TrainingSample sample : renderer.render(
+                    plan.masks().get(number), style, seed.at("noise").at(number))) {
+                pending.add(SyntheticSample.of(generator.version(), index++, count, slice++, sample, origin));
+                if (pending.size() == SAMPLES_PER_WRITE || index == count) {
+                    if (!consumer.test(List.copyOf(pending))) {
+                        return false;
+                    }
+                    pending.clear();
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Describes where the masks differ much from the real ones. */
+    public List<String> warnings() {
+        return Stream.concat(plan.warnings().stream(), origin.masks().warnings(run::className).stream())
+                .toList();
+    }
+
+    /** Returns the generator that made this data set, with new masks even if the data set has real ones. */
+    public GeneratorFile file(Runnable progress) {
+        List<CaseMask> masks = run.generator().realMasks() ? plan.newMasks(progress) : plan.masks();
+        List<GeneratorFile.Example> examples = new ArrayList<>();
+        long bytes = 0;
+        for (int index : new Seed(run.seed()).at("examples").permutation(masks.size())) {
+            if (bytes < MAX_EXAMPLE_BYTES && examples.size() < MAX_EXAMPLES) {
+                var example = new GeneratorFile.Example(
+                        plan.style(index),
+                        masks.get(index).packed().stream()
+                                .map(PackedLabels::toArray)
+                                .toList());
+                examples.add(example);
+                bytes += example.slices().stream()
+                        .mapToLong(slice -> slice.length + 4)
+                        .sum();
+            }
+        }
+        return new GeneratorFile(
+                plan.hasVolumes() ? run : run.with("image.sliceSpacing", 0.0),
+                generator.averagedWeights(),
+                generator.version(),
+                origin,
+                generator.state().learnt(run.weighting()).keySet().stream()
+                        .map(generator::style)
+                        .toList(),
+                examples);
+    }
+
+    private SampleOrigin origin() {
+        var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
+        return new SampleOrigin(
+                run.seed(),
+                generator.siteShares().values().stream()
+                        .sorted(Comparator.comparingDouble(SiteShare::planned)
+                                .thenComparingDouble(SiteShare::actual)
+                                .reversed())
+                        .toList(),
+                count(CopyCheckStatus.NO_ALARM),
+                count(CopyCheckStatus.ALARM),
+                privacy,
+                generator.initialOrigin(),
+                withdrawals(),
+                generator.state().revision(),
+                plan.comparison());
+    }
+
+    private List<Withdrawal> withdrawals() {
+        return generator.members().values().stream()
+                .filter(member -> member.status().lacksConsent())
+                .map(member -> new Withdrawal(member.until(), member.status() == FoldRecord.Status.QUARANTINED))
+                .sorted(Comparator.comparingLong(Withdrawal::step))
+                .toList();
+    }
+
+    private int count(CopyCheckStatus status) {
+        return (int) generator.members().values().stream()
+                .filter(member -> member.copyCheck() == status)
+                .count();
+    }
+}

@@ -1,0 +1,56 @@
+package org.asyndgan.generator.algorithm.folding;
+
+import java.util.List;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.FoldRecord.Fold;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+
+/**
+ * Steps as soon as there is a gradient.
+ *
+ * <p>The {@link FairScheduler} assigns a site π_j of the batches, and each gradient has weight 1 unless it is clipped.
+ * A silent site halts the scheduler within the staleness limit, so the others cannot use up the run before it
+ * {@linkplain AnswerTimeouts times out}. Not thread-safe.
+ */
+final class AsyncPolicy implements FoldPolicy {
+
+    private final FairScheduler scheduler;
+
+    AsyncPolicy(RunSettings run) {
+        this.scheduler = new FairScheduler(run);
+    }
+
+    @Override
+    public boolean isAbsent(SiteId site, PendingAnswers answers) {
+        return answers.hasTimedOut(site);
+    }
+
+    @Override
+    public boolean needsHalfOfTheData() {
+        return true;
+    }
+
+    @Override
+    public boolean needsQuorum(boolean isDeadlineOver) {
+        return false;
+    }
+
+    @Override
+    public double weight(double share, long staleness) {
+        return 1;
+    }
+
+    @Override
+    public List<Fold> clipped(List<Fold> folds, RunState state) {
+        var clipper = MedianNormClipper.of(state);
+        return folds.stream()
+                .map(fold -> fold.times(clipper.factor(fold.norm())))
+                .toList();
+    }
+
+    @Override
+    public List<BatchId> newBatches(RunState state, long max) {
+        return state.version().step() == 0 ? state.batchesForIdleSites(max) : scheduler.assign(state, max);
+    }
+}

@@ -1,0 +1,224 @@
+package org.asyndgan.generator.algorithm.folding;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.FoldRecord.Drop;
+import org.asyndgan.protocol.FoldRecord.Fold;
+import org.asyndgan.protocol.FoldRecord.MemberChange;
+import org.asyndgan.protocol.FoldRecord.Status;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.port.Arrival;
+import org.asyndgan.protocol.port.Arrival.Source;
+
+/**
+ * Plans the next journal record: which sites take part, how gradients are weighted, and which batches to generate.
+ *
+ * <p>{@link Membership} decides who takes part, {@link PendingAnswers} which gradients are valid, and the
+ * {@link FoldPolicy} when to step. A step folds all pending gradients, and the first step always waits for the quorum.
+ * A site has few open batches, so an absent site is not flooded and no heartbeat is needed.
+ *
+ * <p>The planner has no durable state: after a crash, input that is not in the journal is reread. Not thread-safe.
+ */
+public final class FoldPlanner {
+
+    /** Maximum image elements per record (64 MiB of float32). Further batches go into the next record. */
+    private static final long MAX_ELEMENTS = 1 << 24;
+
+    private final RunSettings run;
+    private final CentralGenerator generator;
+    private final TopicBudgets budgets;
+    private final FoldPolicy policy;
+    private final PendingAnswers answers;
+    private final Membership membership;
+
+    /** Whether the last plan was empty and nothing has happened since, so that idle polls cost nothing. */
+    private boolean isIdle;
+
+    /** Only {@code invited} sites may take part; any other member is marked as having left. */
+    public FoldPlanner(CentralGenerator generator, Collection<SiteId> invited, TopicBudgets budgets) {
+        this.run = generator.run();
+        this.generator = generator;
+        this.budgets = budgets;
+        this.policy = FoldPolicy.of(run);
+        this.answers = new PendingAnswers(generator, budgets);
+        this.membership = new Membership(generator, invited, budgets, site -> policy.isAbsent(site, answers));
+    }
+
+    public void take(Arrival arrival) {
+        SiteId site = arrival.site();
+        isIdle = false;
+        if (arrival instanceof Arrival.Answered answered) {
+            answers.takeAnswer(answered.answer(), answered.offset());
+        } else if (arrival instanceof Arrival.Presented presented) {
+            budgets.count(site, Source.MANIFESTS, presented.offset());
+            budgets.clearFaults(site, Source.MANIFESTS);
+            membership.takeManifest(site, presented.manifest());
+        } else if (arrival instanceof Arrival.Shared shared) {
+            budgets.countMask(site, shared.mask().packedBytes(), shared.offset());
+            budgets.clearFaults(site, Source.MASKS);
+            generator.masks().add(shared.mask(), shared.offset());
+        } else if (arrival instanceof Arrival.Unreadable record) {
+            answers.takeUnreadable(record);
+        } else if (arrival instanceof Arrival.Deleted deleted) {
+            answers.takeDeleted(deleted);
+        } else if (arrival instanceof Arrival.Revoked revocation) {
+            membership.takeRevocation(revocation);
+        } else {
+            throw new IllegalArgumentException("Unknown kind of arrival: " + arrival.getClass());
+        }
+    }
+
+    public boolean isAwaited(BatchId batch) {
+        return answers.unanswered(batch.site()).contains(batch);
+    }
+
+    /** Marks the awaited sites that have timed out as absent, provided that another site is idle. */
+    public void markAbsent(Predicate<SiteId> hasTimedOut) {
+        Set<SiteId> awaited = awaited();
+        if (generator.version().step() == 0
+                || awaited.size() == membership.expected().size()) {
+            return;
+        }
+        for (SiteId site : awaited) {
+            if (hasTimedOut.test(site)) {
+                answers.timeOut(site);
+                isIdle = false;
+            }
+        }
+    }
+
+    /** Plans the next step, if any, without its checksum. The caller must apply it before any other call. */
+    public Optional<FoldStep> next(boolean isDeadlineOver) {
+        Optional<FoldStep> step = isIdle && !isDeadlineOver ? Optional.empty() : plan(isDeadlineOver);
+        isIdle = step.isEmpty();
+        return step;
+    }
+
+    private Optional<FoldStep> plan(boolean isDeadlineOver) {
+        if (generator.isFinished()) {
+            return nextRevision(Member::altersDataset);
+        }
+        List<MemberChange> changes = membership.changes();
+        if (generator.members().isEmpty() && changes.size() < membership.quorum()) {
+            return Optional.empty();
+        }
+        boolean hasData = missingSites().isEmpty();
+        long needed = sitesNeeded(isDeadlineOver);
+        RunState state = generator.state().with(changes);
+        answers.retainJoined(state);
+        List<PendingAnswers.Waiting> due =
+                hasData && answers.sitesWithGradient() >= needed ? answers.drainGradients() : List.of();
+        List<Fold> folds = folds(due, state);
+        List<Drop> drops = answers.drainDrops();
+        GeneratorVersion made =
+                folds.isEmpty() ? state.version() : state.version().next();
+        RunState closed = state.after(new FoldRecord(made, folds, drops, List.of(), List.of(), Map.of(), 0));
+        List<BatchId> batches =
+                hasData && made.step() < run.steps() ? policy.newBatches(closed, maxBatches()) : List.of();
+        if (folds.isEmpty() && drops.isEmpty() && changes.isEmpty() && batches.isEmpty()) {
+            return Optional.empty();
+        }
+        var record =
+                new FoldRecord(made, policy.clipped(folds, closed), drops, changes, batches, answers.newPositions(), 0);
+        Map<BatchId, SiteGradient> gradients = new TreeMap<>();
+        due.forEach(answer -> gradients.put(answer.gradient().batch(), answer.gradient()));
+        return Optional.of(new FoldStep(record, gradients));
+    }
+
+    private long sitesNeeded(boolean isDeadlineOver) {
+        boolean needsQuorum = generator.version().step() == 0 || policy.needsQuorum(isDeadlineOver);
+        return needsQuorum ? Math.max(1, membership.quorum()) : 1;
+    }
+
+    /** Sorted by version and batch, so that the step does not depend on the order of arrival. */
+    private List<Fold> folds(List<PendingAnswers.Waiting> due, RunState state) {
+        Map<SiteId, Double> shares = state.shares(run.weighting());
+        List<Fold> folds = new ArrayList<>();
+        for (PendingAnswers.Waiting answer : due) {
+            BatchId batch = answer.gradient().batch();
+            long staleness = state.version().step() - state.generatedAt(batch);
+            double weight = policy.weight(shares.get(batch.site()), staleness);
+            folds.add(new Fold(batch, state.generatedAt(batch), staleness, weight, answer.offset(), answer.norm()));
+        }
+        folds.sort(Comparator.comparingLong(Fold::generatedAt));
+        return folds;
+    }
+
+    private long maxBatches() {
+        int size = run.patchSize();
+        return Math.max(1, MAX_ELEMENTS / FloatTensor.elements(run.batchSize(), run.channels(), size, size));
+    }
+
+    /** Plans a record with only the accepted changes of members, if there are any. */
+    public Optional<FoldStep> nextRevision(BiPredicate<Member, MemberChange> isAccepted) {
+        Map<SiteId, Member> members = generator.members();
+        List<MemberChange> changes = membership.changes().stream()
+                .filter(change -> members.containsKey(change.site()))
+                .filter(change -> isAccepted.test(members.get(change.site()), change))
+                .toList();
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        }
+        var record = new FoldRecord(generator.version(), List.of(), List.of(), changes, List.of(), Map.of(), 0);
+        return Optional.of(new FoldStep(record, Map.of()));
+    }
+
+    /** Plans the record that starts a new generator epoch from the current weights and drops all open batches. */
+    public FoldStep nextEpoch(int epoch, Map<SiteId, Long> positions) {
+        generator
+                .members()
+                .keySet()
+                .forEach(site -> answers.giveUp(answers.unanswered(site), "was lost with the journal"));
+        var made = new GeneratorVersion(epoch, generator.version().step());
+        var record = new FoldRecord(made, List.of(), answers.drainDrops(), List.of(), List.of(), positions, 0);
+        return new FoldStep(record, Map.of());
+    }
+
+    /** The sites whose masks or answers are missing for the next step. */
+    public Set<SiteId> awaited() {
+        if (generator.isFinished()) {
+            return Set.of();
+        }
+        boolean hasBegun = !generator.members().isEmpty();
+        return membership.expected().stream()
+                .filter(site -> hasBegun ? !answers.unanswered(site).isEmpty() : !membership.isReady(site))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The sites that the next step, or the data set, waits for because less than half of the data is present. */
+    public Set<SiteId> missingSites() {
+        if (!policy.needsHalfOfTheData()) {
+            return Set.of();
+        }
+        return membership.missingMajority(generator.isFinished() ? Status::allowsUse : Status.JOINED::equals);
+    }
+
+    /** Whether too few sites are joined or awaiting approval for the next step, or none is left for the data set. */
+    public boolean lacksSites() {
+        if (generator.isFinished()) {
+            return generator.state().learnt(run.weighting()).isEmpty();
+        }
+        return membership.joinedOrAwaitingApproval() < sitesNeeded(run.deadline() > 0);
+    }
+
+    public Map<SiteId, Participation> participations() {
+        return membership.participations();
+    }
+}

@@ -1,0 +1,105 @@
+package org.asyndgan.generator.algorithm.folding;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.ClassStatistics;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.FoldRecord.Status;
+import org.asyndgan.protocol.PrivacyStatement;
+
+/**
+ * A site that has joined a run.
+ *
+ * @param images n_j, real images at the site
+ * @param copyCheck the combination of all copy check statuses that the site has reported in this run
+ * @param privacyOrNull {@link #privacy} in nullable form, for JSON
+ * @param masksEnd offset after the site's last mask that is used for training
+ * @param statistics those with which it first joined
+ * @param since step at which it first joined
+ * @param until if its status does not allow the use of its masks, the last step at which it did
+ * @param nextSequence number of its next batch
+ * @param open the site's unanswered batches, as a map from sequence number to the step that generated the batch
+ * @param contribution the gradients folded so far
+ */
+public record Member(
+        Status status,
+        int images,
+        CopyCheckStatus copyCheck,
+        PrivacyStatement privacyOrNull,
+        long masksEnd,
+        ClassStatistics statistics,
+        long since,
+        long until,
+        long nextSequence,
+        SortedMap<Long, Long> open,
+        Contribution contribution) {
+
+    public Member {
+        open = Collections.unmodifiableSortedMap(new TreeMap<>(open));
+    }
+
+    /** Applies a change to the site's previous state, which is empty if the site is new. */
+    static Member after(FoldRecord.MemberChange change, Optional<Member> before, long step) {
+        boolean wasOutOfUse = before.isPresent() && !before.get().status().allowsUse();
+        return new Member(
+                change.status(),
+                change.images(),
+                change.copyCheck(),
+                change.privacy().orElse(null),
+                change.masksEnd(),
+                before.map(Member::statistics).orElse(change.statistics()),
+                before.map(Member::since).orElse(step),
+                wasOutOfUse ? before.get().until() : step,
+                before.map(Member::nextSequence).orElse(0L),
+                before.map(Member::open).orElseGet(TreeMap::new),
+                before.map(Member::contribution).orElse(Contribution.NONE));
+    }
+
+    /** Returns the weakest differential privacy guarantee that the site has declared in this run. */
+    Optional<PrivacyStatement> privacy() {
+        return Optional.ofNullable(privacyOrNull);
+    }
+
+    /** Whether the site is neither suspended nor revoked. */
+    public boolean isTrusted() {
+        return status != Status.SUSPENDED && status != Status.REVOKED;
+    }
+
+    /** Whether a change of this member alters the data set or its card. */
+    public boolean altersDataset(FoldRecord.MemberChange change) {
+        boolean staysInUse = status.allowsUse() && change.status().allowsUse();
+        return !staysInUse
+                || change.copyCheck() != copyCheck
+                || !change.privacy().equals(privacy());
+    }
+
+    /** Whether a change ends the use of this member or worsens its copy check status. A site cannot repeat either at will. */
+    public boolean restartsPublishing(FoldRecord.MemberChange change) {
+        return status.allowsUse() && (!change.status().allowsUse() || change.copyCheck() != copyCheck);
+    }
+
+    Member opening(BatchId batch, long step) {
+        SortedMap<Long, Long> more = new TreeMap<>(open);
+        more.put(batch.sequence(), step);
+        return with(batch.sequence() + 1, more, contribution);
+    }
+
+    Member closing(BatchId batch) {
+        SortedMap<Long, Long> fewer = new TreeMap<>(open);
+        fewer.remove(batch.sequence());
+        return with(nextSequence, fewer, contribution);
+    }
+
+    Member folding(FoldRecord.Fold fold) {
+        return with(nextSequence, open, contribution.plus(fold)).closing(fold.batch());
+    }
+
+    private Member with(long next, SortedMap<Long, Long> batches, Contribution folded) {
+        return new Member(
+                status, images, copyCheck, privacyOrNull, masksEnd, statistics, since, until, next, batches, folded);
+    }
+}

@@ -1,0 +1,350 @@
+package org.asyndgan.generator.algorithm.mask;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SlicePosition;
+import org.asyndgan.protocol.port.RunLog;
+import org.asyndgan.runtime.checkpoint.ScratchFile;
+
+/**
+ * Holds the masks that the sites have shared and selects the masks of each batch.
+ *
+ * <p>The selection depends only on seed, site and batch number. A site's masks are reshuffled after each full pass.
+ *
+ * <p>Each mask is stored in two numbered slots: its header, and then its compressed pixels. After {@link #storeIn} the slots are
+ * on disk, and the heap holds only slot numbers. Not thread-safe.
+ */
+public final class MaskLibrary {
+
+    /** Room for all fields of a header except the characters of its id. */
+    private static final int HEADER_BYTES = 56 + LabelMap.MAX_CLASSES / Byte.SIZE;
+
+    /** A longer series of slices is divided, which bounds the memory and work for one case. */
+    private static final int MAX_DEPTH = 2048;
+
+    private static final int MAX_CASE_VOXELS = 1 << 27;
+
+    private final Map<SiteId, SiteMasks> sites = new HashMap<>();
+    private final MaskStore store = new MaskStore();
+    private final RunSettings run;
+    private final Seed seed;
+    private final Augmentation symmetry;
+    private final boolean hasBodyClass;
+
+    public MaskLibrary(RunSettings run) {
+        this.run = run;
+        this.hasBodyClass = run.image().body();
+        this.seed = new Seed(run.seed());
+        this.symmetry = run.image().symmetry();
+    }
+
+    /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
+    public static long maxIndexBytes(RunSettings run, int sites) {
+        return 3L * (Integer.BYTES + Long.BYTES) * SharedMask.maxPerSite(run) * sites;
+    }
+
+    /**
+     * Stores masks in a temporary file in this folder instead of on the heap. Call it before adding any mask.
+     *
+     * @return the file, which the caller closes; its I/O errors are thrown as ADG-308
+     */
+    public ScratchFile storeIn(Path folder) {
+        return store.moveTo(folder);
+    }
+
+    /** Adds a mask that was read at this offset of its site's mask topic, unless that offset was read before. */
+    public void add(SharedMask mask, long offset) {
+        SiteMasks site = of(mask.site());
+        if (offset < site.end) {
+            return;
+        }
+        int at = after(mask.id(), site.received, site.size);
+        if (at == 0 || !header(site.received[at - 1]).id().equals(mask.id())) {
+            site.distinct++;
+        }
+        if (site.size == site.received.length) {
+            site.received = Arrays.copyOf(site.received, site.size + 256);
+        }
+        System.arraycopy(site.received, at, site.received, at + 1, site.size - at);
+        site.received[at] = store(mask, offset);
+        site.size++;
+        site.end = offset + 1;
+    }
+
+    private SiteMasks of(SiteId site) {
+        return sites.computeIfAbsent(site, first -> new SiteMasks());
+    }
+
+    /** Returns the position after all masks whose id is at most {@code id}, by binary search of the sorted slots. */
+    private int after(String id, int[] sorted, int size) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (header(sorted[middle]).id().compareTo(id) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Loads a site's masks before an offset, unless they are already loaded. Later records are not read. */
+    public void readUpTo(SiteId site, long end, RunLog log) {
+        if (end(site) < end) {
+            log.masks(site, end, this::add);
+        }
+    }
+
+    /** Returns the number of distinct mask ids that a site has shared. */
+    public int received(SiteId site) {
+        return of(site).distinct;
+    }
+
+    /** Offset after a site's last mask; 0 if there is none. */
+    public long end(SiteId site) {
+        return of(site).end;
+    }
+
+    /**
+     * Restricts a site to the masks before an offset, ignoring later ones. For duplicate ids the last mask wins.
+     *
+     * @throws CodedException ADG-304 if the topic no longer holds these masks
+     */
+    public void freeze(SiteId site, long end) {
+        SiteMasks masks = of(site);
+        if (masks.frozenAt == end) {
+            return;
+        }
+        int[] inUse = new int[masks.distinct];
+        int count = 0;
+        String previous = null;
+        boolean hasLast = false;
+        for (int i = 0; i < masks.size; i++) {
+            Header header = header(masks.received[i]);
+            if (header.offset() < end) {
+                count += header.id().equals(previous) ? 0 : 1;
+                inUse[count - 1] = masks.received[i];
+                previous = header.id();
+                hasLast |= header.offset() == end - 1;
+            }
+        }
+        if (!hasLast) {
+            throw new CodedException(
+                    ErrorCode.CHECKSUM_MISMATCH,
+                    "The masks that site " + site
+                            + " joined with cannot be found. List the site in --sites, and restore"
+                            + " its mask topic if that was deleted; nothing was changed.");
+        }
+        masks.inUse = Arrays.copyOf(inUse, count);
+        masks.frozenAt = end;
+        masks.pass = -1;
+        masks.hasBodies = hasBodyClass
+                && Arrays.stream(masks.inUse).anyMatch(slot -> packed(slot).contains(BodyMask.BODY));
+    }
+
+    /** Whether a member shares body masks. */
+    public boolean hasBodies(SiteId site) {
+        return of(site).hasBodies;
+    }
+
+    /** Returns the number of masks that a member had shared when it joined. */
+    public int count(SiteId site) {
+        return of(site).inUse.length;
+    }
+
+    /** Selects the masks for a member's batch of {@code size} images. */
+    public List<MaskUse> choose(BatchId batch, int size) {
+        SiteMasks site = of(batch.site());
+        int count = site.inUse.length;
+        Seed ofSite = seed.at("mask").at(batch.site().slug());
+        List<MaskUse> chosen = new ArrayList<>(size);
+        for (long use = batch.sequence() * size; chosen.size() < size; use++) {
+            if (site.pass != use / count) {
+                site.pass = use / count;
+                site.order = ofSite.at(site.pass).permutation(count);
+            }
+            int slot = site.inUse[site.order[(int) (use % count)]];
+            Dihedral flip = symmetry.sample(ofSite.at("flip").at(use).random());
+            chosen.add(new MaskUse(header(slot).id(), flip.element()));
+        }
+        return chosen;
+    }
+
+    /** Returns the selected masks, whole, with their flips and rotations applied. */
+    public List<LabelMap> labels(SiteId site, List<MaskUse> uses) {
+        return uses.stream()
+                .map(use -> new Dihedral(use.flip())
+                        .of(packed(of(site).inUse[indexOf(site, use)]).unpack()))
+                .toList();
+    }
+
+    /** Returns the patch that a site trains on, turned as in this use, after {@code fill} has changed the whole mask. */
+    public LabelMap patch(SiteId site, MaskUse use, UnaryOperator<LabelMap> fill) {
+        int slot = of(site).inUse[indexOf(site, use)];
+        return new Dihedral(use.flip())
+                .of(header(slot).patch().of(fill.apply(packed(slot).unpack())));
+    }
+
+    /** Returns the position of a mask among those of its site. */
+    int indexOf(SiteId site, MaskUse use) {
+        return after(use.mask(), of(site).inUse, count(site)) - 1;
+    }
+
+    /** Returns a view of the masks of these members, site by site. */
+    public List<LabelMap> all(List<SiteId> members) {
+        int[] inUse = members.stream()
+                .flatMapToInt(site -> Arrays.stream(of(site).inUse))
+                .toArray();
+        return new LazyList<>(inUse.length, index -> packed(inUse[index]).unpack());
+    }
+
+    /** Returns a view of a member's masks in which each is a case of its own. */
+    public List<SharedCase> singles(SiteId site) {
+        int[] inUse = of(site).inUse;
+        return new LazyList<>(inUse.length, index -> caseOf(List.of(inUse[index])));
+    }
+
+    /** Returns a view of a member's volumes at the run's slice spacing; empty if it has not shared the slice order. */
+    public List<SharedCase> volumes(SiteId site) {
+        Map<Long, Map<Integer, Integer>> slotsByVolume = new TreeMap<>();
+        for (int slot : of(site).inUse) {
+            header(slot).slice().ifPresent(slice -> slotsByVolume
+                    .computeIfAbsent(slice.volume(), first -> new TreeMap<>())
+                    .put(slice.index(), slot));
+        }
+        int maxDepth = Math.min(
+                MAX_DEPTH, MAX_CASE_VOXELS / run.image().size() / run.image().size());
+        List<List<Integer>> volumes = new ArrayList<>();
+        for (Map<Integer, Integer> byIndex : slotsByVolume.values()) {
+            List<Integer> slots = Resize.withoutGaps(byIndex);
+            double spacing = header(slots.get(0)).slice().orElseThrow().spacing();
+            // Gaps count towards the limit on stretching, or a hostile site could multiply both.
+            spacing =
+                    Math.min(spacing, Resize.MAX_STRETCH * run.image().sliceSpacing() * byIndex.size() / slots.size());
+            volumes.addAll(
+                    LazyList.partition(Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
+        }
+        return new LazyList<>(volumes.size(), index -> caseOf(volumes.get(index)));
+    }
+
+    private SharedCase caseOf(List<Integer> slots) {
+        BitSet incomplete = new BitSet();
+        slots.forEach(slot -> incomplete.or(header(slot).incomplete()));
+        return new SharedCase(new CaseMask(slots.stream().map(this::packed).toList()), incomplete);
+    }
+
+    /** Stores new masks of the run's shape beside the shared ones, and returns a view of them. */
+    public List<CaseMask> keep(List<CaseMask> masks) {
+        List<int[]> slots = masks.stream()
+                .map(mask -> mask.packed().stream()
+                        .map(PackedLabels::toArray)
+                        .mapToInt(store::add)
+                        .toArray())
+                .toList();
+        int side = run.image().size();
+        return new LazyList<>(
+                slots.size(),
+                index -> new CaseMask(Arrays.stream(slots.get(index))
+                        .mapToObj(slot -> new PackedLabels(side, side, run.classes(), store.get(slot)))
+                        .toList()));
+    }
+
+    private int store(SharedMask mask, long offset) {
+        LabelMap labels = mask.labels();
+        ByteBuffer bytes =
+                ByteBuffer.allocate(HEADER_BYTES + Character.BYTES * mask.id().length());
+        bytes.putLong(offset).putInt(labels.height()).putInt(labels.width()).putInt(labels.classes());
+        bytes.putInt(mask.patch().top())
+                .putInt(mask.patch().left())
+                .putInt(mask.patch().side());
+        BitSet incomplete = new BitSet();
+        mask.incomplete().forEach(incomplete::set);
+        Arrays.stream(Arrays.copyOf(incomplete.toLongArray(), 2)).forEach(bytes::putLong);
+        mask.slice().ifPresent(slice -> bytes.putInt(1)
+                .putLong(slice.volume())
+                .putInt(slice.index())
+                .putDouble(slice.spacing()));
+        bytes.position(HEADER_BYTES).asCharBuffer().put(mask.id());
+        int slot = store.add(bytes.array());
+        store.add(PackedLabels.of(labels).toArray());
+        return slot;
+    }
+
+    private Header header(int slot) {
+        ByteBuffer bytes = ByteBuffer.wrap(store.get(slot));
+        return new Header(
+                bytes.getLong(),
+                bytes.getInt(),
+                bytes.getInt(),
+                bytes.getInt(),
+                new Crop(bytes.getInt(), bytes.getInt(), bytes.getInt()),
+                BitSet.valueOf(new long[] {bytes.getLong(), bytes.getLong()}),
+                bytes.getInt() == 0
+                        ? Optional.empty()
+                        : Optional.of(new SlicePosition(bytes.getLong(), bytes.getInt(), bytes.getDouble())),
+                bytes.position(HEADER_BYTES).asCharBuffer().toString());
+    }
+
+    private PackedLabels packed(int slot) {
+        Header header = header(slot);
+        return new PackedLabels(header.height(), header.width(), header.classes(), store.get(slot + 1));
+    }
+
+    private record Header(
+            long offset,
+            int height,
+            int width,
+            int classes,
+            Crop patch,
+            BitSet incomplete,
+            Optional<SlicePosition> slice,
+            String id) {}
+
+    /** The index of one site's masks. */
+    private static final class SiteMasks {
+
+        /** The slots of all {@link #size} masks received, sorted by id and then by offset. */
+        int[] received = {};
+
+        /** The slots of the masks before offset {@link #frozenAt}, one per id, sorted by id. */
+        int[] inUse = {};
+
+        /** The permutation of {@link #inUse} in the latest {@link #pass}. */
+        int[] order = {};
+
+        int size;
+        int distinct;
+        boolean hasBodies;
+        long end;
+        long frozenAt = -1;
+        long pass = -1;
+    }
+}

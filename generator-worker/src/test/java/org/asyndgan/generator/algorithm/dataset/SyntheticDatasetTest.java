@@ -1,0 +1,328 @@
+package org.asyndgan.generator.algorithm.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.fixture.LinearNetwork;
+import org.asyndgan.fixture.Momentum;
+import org.asyndgan.fixture.WatchedNetwork;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.CentralGeneratorTest;
+import org.asyndgan.generator.algorithm.folding.FoldStep;
+import org.asyndgan.generator.algorithm.image.References;
+import org.asyndgan.generator.algorithm.image.SiteCode;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteShare;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.protocol.WeightsOrigin;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Mercy has the masks 0, 1 and 2, north has mask 3; each is one pixel of that class. */
+class SyntheticDatasetTest {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final SiteId NORTH = new SiteId("north");
+
+    /** Three records change members, and no step follows. */
+    private static final int REVISION = 3;
+
+    private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0, 0.5));
+
+    private final List<String> generated = new ArrayList<>();
+    private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
+    private Optional<WeightsOrigin> initial = Optional.empty();
+    private RunSettings base = LinearNetwork.RUN;
+
+    @Test
+    void usesEveryMaskOnceInTheStyleOfItsSite() {
+        assertThat(publishSamples(0)).extracting(List::size).containsExactly(4);
+
+        assertThat(generated).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+    }
+
+    @Test
+    void repeatsMasksInTheStylesOfOtherSitesUntilThoseHaveTheirShare() {
+        assertThat(publishSamples(12).stream().flatMap(List::stream).map(SyntheticSample::index))
+                .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+        assertThat(generated.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        // North's share is 3 of 12, of which its own mask takes one.
+        assertThat(generated.subList(3, 6)).map(text -> text.substring(5)).containsExactly("north", "north", "mercy");
+        assertThat(generated.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(generated.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
+    }
+
+    /** Class 1 is the body, which north withholds. In mercy's style its background would be generated as air. */
+    @Test
+    void keepsEachSitesStyleIfOnlySomeSitesShareBodies() {
+        base = base.with("image.body", true);
+
+        publishSamples(12);
+
+        assertThat(generated).hasSize(12).containsOnly("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+    }
+
+    @Test
+    void mixesTheSitesByTheirSharesAndNotByTheirMasks() {
+        promises.add(new FoldRecord.MemberChange(
+                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, Optional.empty(), 3));
+
+        publishSamples(0);
+
+        assertThat(generated).hasSize(4).filteredOn("3 as north"::equals).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SUSPENDED", "REVOKED"})
+    void hasNeitherMasksNorStyleOfAnExcludedSite(FoldRecord.Status status) {
+        promises.add(new FoldRecord.MemberChange(MERCY, status, 3, CopyCheckStatus.OFF, Optional.empty(), 3));
+
+        SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
+
+        assertThat(generated).containsExactly("3 as north", "3 as north", "3 as north");
+        assertThat(origin.shares()).containsExactly(new SiteShare(0.75, 0, 0, 0), new SiteShare(0.25, 0, 0, 1));
+    }
+
+    @Test
+    void promisesNoMoreThanTheWeakestSite() {
+        Optional<PrivacyStatement> strong = Optional.of(new PrivacyStatement("patient", 9, 1, 1e-5, 8, 0.1, 0.5));
+        Optional<PrivacyStatement> weak = Optional.of(new PrivacyStatement("image", 9, 3, 1e-5, 8, 0.1, 0.5));
+        promise(MERCY, strong);
+
+        promise(NORTH, Optional.empty());
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(
+                        1,
+                        EQUAL_SHARES,
+                        0,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE));
+
+        promise(NORTH, weak);
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(
+                        1, EQUAL_SHARES, 0, 0, weak, Optional.empty(), List.of(), REVISION, MaskComparison.NONE));
+    }
+
+    @Test
+    void countsTheSitesByTheResultOfTheirCopyCheck() {
+        promise(MERCY, Optional.empty());
+        promises.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(
+                        1,
+                        EQUAL_SHARES,
+                        1,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE));
+
+        promises.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, Optional.empty(), 1));
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(
+                        1,
+                        EQUAL_SHARES,
+                        0,
+                        1,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE));
+    }
+
+    @Test
+    void takesUnitAndDeltaFromTheSiteThatIsWeakestInThem() {
+        promise(MERCY, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-6, 8, 0.1, 0.5)));
+        promise(NORTH, Optional.of(new PrivacyStatement("image", 9, 1, 1e-4, 8, 0.1, 0.5)));
+
+        assertThat(publishSamples(0).get(0).get(0).origin().privacy())
+                .contains(new PrivacyStatement("image", 9, 3, 1e-4, 8, 0.1, 0.5));
+    }
+
+    @Test
+    void addsTheBoundOfTheInitialWeights() {
+        promise(MERCY, Optional.of(new PrivacyStatement("patient", 9, 0.1, 1e-5, 8, 0.1, 0.5)));
+        promise(NORTH, Optional.of(new PrivacyStatement("patient", 9, 8, 1e-5, 8, 0.1, 0.5)));
+        var earlier = WeightsOrigin.ofRun(1, 50, Optional.of(new PrivacyStatement("image", 9, 1.5, 1e-5, 8, 0.1, 1)));
+        initial = Optional.of(earlier.then(earlier));
+
+        SampleOrigin origin = publishSamples(0).get(0).get(0).origin();
+
+        // 1.5 + 1.5 + max(0.1, 8); one run protected only images.
+        assertThat(origin.privacy().map(PrivacyStatement::bound))
+                .contains("epsilon 11 at delta 3.0E-5 by image (zero-out)");
+        assertThat(origin.initialWeights()).isEqualTo(initial);
+    }
+
+    @Test
+    void statesNoBoundIfAnyEarlierTrainingHadNone() {
+        var bound = Optional.of(new PrivacyStatement("patient", 9, 8, 0.4, 8, 0.1, 0.5));
+        promise(MERCY, bound);
+        promise(NORTH, bound);
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 50, Optional.empty());
+        WeightsOrigin bounded = WeightsOrigin.ofRun(2, 50, bound);
+
+        // In the last chain the deltas add up to 1.2.
+        for (WeightsOrigin earlier : List.of(
+                pilot,
+                WeightsOrigin.UNKNOWN,
+                pilot.then(bounded),
+                WeightsOrigin.UNKNOWN.then(bounded),
+                bounded.then(bounded))) {
+            initial = Optional.of(earlier);
+            assertThat(publishSamples(0).get(0).get(0).origin().privacy())
+                    .as("after %s", earlier)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void publishesNoBodyClassAndACleanBackground() {
+        assertThat(samplesOfARunWithBodies(new byte[] {0, 1, 2})).isNotEmpty().allSatisfy(sample -> {
+            boolean isMirrored = sample.labels().at(0) == 1;
+            assertThat(sample.labels())
+                    .isEqualTo(LabelMap.of(1, 3, 2, isMirrored ? new byte[] {1, 0, 0} : new byte[] {0, 0, 1}));
+            assertThat(sample.image().at(isMirrored ? 2 : 0)).isEqualTo(-1);
+            assertThat(sample.image().at(1)).isBetween(-0.91f, -0.89f);
+        });
+    }
+
+    /** Without a body, the background includes dark tissue such as the lungs. */
+    @Test
+    void keepsTheDarkPixelsOfASiteThatWithholdsBodies() {
+        assertThat(samplesOfARunWithBodies(new byte[] {0, 0, 2}))
+                .isNotEmpty()
+                .allSatisfy(sample -> assertThat(sample.image().at(1)).isBetween(-0.91f, -0.89f));
+    }
+
+    private List<SyntheticSample> samplesOfARunWithBodies(byte[] mask) {
+        RunSettings run = LinearNetwork.RUN.with(
+                Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
+        // The generator paints the background and the body nearly black, and the lesion bright.
+        Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
+        var generator =
+                new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
+        generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
+        generator.apply(CentralGeneratorTest.joining(MERCY, 1));
+        List<SyntheticSample> samples = new ArrayList<>();
+        new SyntheticDataset(generator, () -> {}).samples(samples::addAll);
+        return samples;
+    }
+
+    /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
+    @Test
+    void publishesByDefaultNoRealMaskAndNoPartOfARevokedSite() {
+        RunSettings run = LinearNetwork.RUN.with(Map.of(
+                "image.size", 16, "image.labels", List.of(0, 1, 2), "generator.siteCode", 0, "generator.samples", 50));
+        Network network = new LinearNetwork(3, 1, 0, 0, 0);
+        var generator =
+                new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
+        SplittableRandom random = new SplittableRandom(1);
+        List<LabelMap> real = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            int k = 1 + i % 2;
+            LabelMap mask = LabelMap.generate(16, 16, 3, p -> random.nextInt(5) == 0 ? k : 0);
+            generator.masks().add(new SharedMask(k == 1 ? MERCY : NORTH, "m" + i, mask), i / 2);
+            run.image().symmetry().symmetries().forEach(flip -> real.add(flip.of(mask)));
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 10));
+        generator.apply(CentralGeneratorTest.joining(NORTH, 10));
+        generator.apply(CentralGeneratorTest.changing(NORTH, FoldRecord.Status.REVOKED, 10));
+        List<SyntheticSample> samples = new ArrayList<>();
+
+        new SyntheticDataset(generator, () -> {}).samples(samples::addAll);
+
+        assertThat(samples)
+                .extracting(SyntheticSample::labels)
+                .hasSize(50)
+                .doesNotHaveDuplicates()
+                .doesNotContainAnyElementsOf(real)
+                .allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
+    }
+
+    /** A structure is never its own donor, so the only lesion is lost. */
+    @Test
+    void warnsOfAClassThatTheNewMasksLack() {
+        RunSettings run = LinearNetwork.RUN.with(Map.of("image.size", 16, "image.body", true, "generator.siteCode", 0));
+        Network network = new LinearNetwork(3, 1, 0, 0, 0);
+        var generator =
+                new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
+        for (int i = 0; i < 10; i++) {
+            int lesion = i == 0 ? 2 : 1;
+            LabelMap mask = LabelMap.generate(16, 16, 3, p -> p == 136 ? lesion : 1);
+            generator.masks().add(new SharedMask(MERCY, "m" + i, mask), i);
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 10));
+        SyntheticDataset dataset = new SyntheticDataset(generator, () -> {});
+
+        dataset.samples(samples -> true);
+
+        assertThat(dataset.warnings())
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "Warning: in the new masks, class " + run.classTable().name(1) + " is lost");
+    }
+
+    private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
+        promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1));
+    }
+
+    private List<List<SyntheticSample>> publishSamples(int count) {
+        RunSettings run =
+                base.with(Map.of("generator.siteCode", 1, "generator.samples", count, "generator.realMasks", true));
+        Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
+        CentralGenerator generator =
+                new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
+        for (byte i = 0; i < 4; i++) {
+            generator
+                    .masks()
+                    .add(new SharedMask(i < 3 ? MERCY : NORTH, "m" + i, LabelMap.of(1, 1, 4, new byte[] {i})), i % 3);
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 3));
+        generator.apply(CentralGeneratorTest.joining(NORTH, 1));
+        List<List<SyntheticSample>> passes = new ArrayList<>();
+        var promised = new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), promises, List.of(), Map.of(), 0);
+        generator.apply(new FoldStep(promised, Map.of()));
+        new SyntheticDataset(generator, () -> {}).samples(passes::add);
+        return passes;
+    }
+
+    /** A row is the one-hot mask, then the same times the site's code. */
+    private void note(FloatTensor input) {
+        float ofMercy = new SiteCode(new Seed(1), 1).of(MERCY)[0];
+        for (int at = 0; at < input.size(); at++) {
+            if (at % 8 < 4 && input.at(at) == 1) {
+                generated.add(at % 8 + " as " + (input.at(at + 4) == ofMercy ? MERCY : NORTH));
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.3.0</version><relativePath>../..</relativePath></parent>
+  <artifactId>kafka</artifactId>
+  <name>AsynDGAN kafka</name>
+  <description>Adapters of the ports: Kafka, Avro, Schema Registry</description>
+
+  <dependencies>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>protocol</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>schemas</artifactId></dependency>
+
+    <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-test-fixtures</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>src/fixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

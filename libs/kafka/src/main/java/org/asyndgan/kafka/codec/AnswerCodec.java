@@ -1,0 +1,84 @@
+package org.asyndgan.kafka.codec;
+
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.SiteAnswer;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteRefusal;
+import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.schemas.GradientField;
+import org.asyndgan.schemas.GradientMessage;
+
+record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAnswer, GradientMessage> {
+
+    @Override
+    public GradientMessage encode(PositionedAnswer positioned) {
+        SiteAnswer answer = positioned.answer();
+        return new GradientMessage(
+                answer.batch().sequence(),
+                positioned.position(),
+                answer instanceof SiteGradient gradient ? field(gradient) : null,
+                answer instanceof SiteRefusal refusal ? refusal.reason() : null);
+    }
+
+    @Override
+    public PositionedAnswer decode(GradientMessage message) {
+        BatchId batch = new BatchId(site, message.getSequence());
+        GradientField gradient = message.getGradient();
+        Fields.require(
+                (gradient == null) != (message.getRefusal() == null), "an answer must be a gradient or a refusal");
+        SiteAnswer answer = gradient == null
+                ? new SiteRefusal(batch, Fields.line(message.getRefusal()))
+                : new SiteGradient(
+                        batch,
+                        Fields.decode(gradient.getGeneratedBy()),
+                        pixels.gradient(gradient.getValues()),
+                        report(gradient));
+        return new PositionedAnswer(answer, Fields.atLeast(0, "position", message.getPosition()));
+    }
+
+    @Override
+    public String key(PositionedAnswer positioned) {
+        return positioned.answer().batch().toString();
+    }
+
+    @Override
+    public long payloadBytes() {
+        return pixels.batchSize() * (pixels.imageBytes() + (long) pixels.channels() * Double.BYTES);
+    }
+
+    private static GradientField field(SiteGradient gradient) {
+        SiteReport report = gradient.report();
+        return new GradientField(
+                Fields.encode(gradient.generatedBy()),
+                PixelCodec.encode(gradient),
+                report.discriminatorLoss().isPresent()
+                        ? report.discriminatorLoss().getAsDouble()
+                        : null,
+                report.adversarialLoss(),
+                report.realScore().isPresent() ? report.realScore().getAsDouble() : null,
+                report.fakeScore(),
+                report.discriminatorSteps(),
+                report.computeMillis().isPresent() ? report.computeMillis().getAsLong() : null);
+    }
+
+    private static SiteReport report(GradientField gradient) {
+        Double loss = gradient.getDiscriminatorLoss();
+        Double realScore = gradient.getRealScore();
+        Long millis = gradient.getComputeMillis();
+        return new SiteReport(
+                loss == null ? OptionalDouble.empty() : OptionalDouble.of(Fields.finite("discriminatorLoss", loss)),
+                Fields.finite("adversarialLoss", gradient.getAdversarialLoss()),
+                realScore == null ? OptionalDouble.empty() : OptionalDouble.of(score("realScore", realScore)),
+                score("fakeScore", gradient.getFakeScore()),
+                Fields.atLeast(0, "discriminatorSteps", gradient.getDiscriminatorSteps()),
+                millis == null ? OptionalLong.empty() : OptionalLong.of(Fields.atLeast(0, "computeMillis", millis)));
+    }
+
+    private static double score(String field, double score) {
+        Fields.require(score >= 0 && score <= 1, "%s is %s, not 0 to 1", field, score);
+        return score;
+    }
+}

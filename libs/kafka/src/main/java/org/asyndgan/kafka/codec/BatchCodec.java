@@ -1,0 +1,46 @@
+package org.asyndgan.kafka.codec;
+
+import java.util.List;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.schemas.BatchMessage;
+import org.asyndgan.schemas.MaskUseField;
+
+record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatch, BatchMessage> {
+
+    /** Upper bound per mask, since sites choose the ids: 3 bytes per character, plus the length and the flip. */
+    private static final int MASK_USE_BYTES = 3 * Fields.MAX_NAME + 3;
+
+    @Override
+    public BatchMessage encode(SyntheticBatch batch) {
+        List<MaskUseField> masks = batch.masks().stream()
+                .map(use -> new MaskUseField(use.mask(), use.flip()))
+                .toList();
+        return new BatchMessage(
+                batch.id().sequence(), Fields.encode(batch.generatedBy()), masks, PixelCodec.encode(batch.images()));
+    }
+
+    @Override
+    public SyntheticBatch decode(BatchMessage message) {
+        List<MaskUse> masks = message.getMasks().stream()
+                .map(use -> new MaskUse(Fields.name("mask id", use.getMask()), use.getFlip()))
+                .toList();
+        return new SyntheticBatch(
+                new BatchId(site, message.getSequence()),
+                Fields.decode(message.getGeneratedBy()),
+                masks,
+                pixels.images(message.getImages()));
+    }
+
+    @Override
+    public String key(SyntheticBatch batch) {
+        return batch.id().toString();
+    }
+
+    @Override
+    public long payloadBytes() {
+        return pixels.batchSize() * (pixels.imageBytes() + MASK_USE_BYTES);
+    }
+}

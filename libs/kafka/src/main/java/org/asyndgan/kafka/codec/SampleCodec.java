@@ -1,0 +1,117 @@
+package org.asyndgan.kafka.codec;
+
+import java.util.Optional;
+import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.protocol.Withdrawal;
+import org.asyndgan.schemas.MaskComparisonField;
+import org.asyndgan.schemas.SampleMessage;
+import org.asyndgan.schemas.ShapeField;
+import org.asyndgan.schemas.WeightsOriginField;
+import org.asyndgan.schemas.WithdrawalField;
+
+record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<SyntheticSample, SampleMessage> {
+
+    /** Room for the shares and withdrawals of 10,000 sites. */
+    private static final int MAX_SHARES_BYTES = 10_000 * 6 * Double.BYTES;
+
+    @Override
+    public SampleMessage encode(SyntheticSample sample) {
+        SampleOrigin origin = sample.origin();
+        return new SampleMessage(
+                Fields.encode(sample.generatedBy()),
+                sample.id(),
+                sample.index(),
+                sample.count(),
+                sample.slice(),
+                PixelCodec.encode(sample.labels()),
+                PixelCodec.encode(sample.image()),
+                origin.seed(),
+                origin.shares().stream().map(Fields::encode).toList(),
+                origin.sitesWithoutAlarm(),
+                origin.sitesWithAlarm(),
+                Fields.encode(origin.privacy()),
+                origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null),
+                origin.withdrawals().stream()
+                        .map(site -> new WithdrawalField(site.step(), site.isCopyAlarm()))
+                        .toList(),
+                origin.revision(),
+                origin.masks().rows().stream()
+                        .map(row -> new MaskComparisonField(
+                                row.classIndex(), encodeShape(row.real()), encodeShape(row.generated())))
+                        .toList());
+    }
+
+    private static ShapeField encodeShape(MaskComparison.Summary shape) {
+        return new ShapeField(
+                shape.present(), shape.size(), shape.split(), shape.holes(), shape.unusualContact(), shape.side());
+    }
+
+    private MaskComparison.Row decodeRow(MaskComparisonField row) {
+        int k = row.getClassIndex();
+        Fields.require(k >= 0 && k < classesWithBody, "class %d is out of range", k);
+        return new MaskComparison.Row(k, decodeShape(row.getReal()), decodeShape(row.getGenerated()));
+    }
+
+    private static MaskComparison.Summary decodeShape(ShapeField shape) {
+        return new MaskComparison.Summary(
+                shape.getPresent(),
+                shape.getSize(),
+                shape.getSplit(),
+                shape.getHoles(),
+                shape.getUnusualContact(),
+                shape.getSide());
+    }
+
+    private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
+        return new WeightsOriginField(
+                origin.complete(), origin.runs(), origin.sites(), origin.steps(), Fields.encode(origin.privacy()));
+    }
+
+    private static WeightsOrigin decodeOrigin(WeightsOriginField field) {
+        return new WeightsOrigin(
+                field.getComplete(),
+                field.getRuns(),
+                field.getSites(),
+                field.getSteps(),
+                Fields.decode(field.getPrivacy()).orElse(null));
+    }
+
+    @Override
+    public SyntheticSample decode(SampleMessage message) {
+        SampleOrigin origin = new SampleOrigin(
+                message.getSeed(),
+                message.getShares().stream().map(Fields::decode).toList(),
+                message.getSitesWithoutAlarm(),
+                message.getSitesWithAlarm(),
+                Fields.decode(message.getPrivacy()),
+                Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin),
+                message.getWithdrawals().stream()
+                        .map(site -> new Withdrawal(Fields.atLeast(0, "step", site.getStep()), site.getCopyAlarm()))
+                        .toList(),
+                (int) Fields.atLeast(0, "revision", message.getRevision()),
+                new MaskComparison(
+                        message.getMasks().stream().map(this::decodeRow).toList()));
+        return new SyntheticSample(
+                Fields.decode(message.getGeneratedBy()),
+                Fields.name("sample id", message.getId()),
+                message.getIndex(),
+                message.getCount(),
+                message.getSlice(),
+                pixels.labels(message.getLabels()),
+                pixels.image(message.getImage()),
+                origin);
+    }
+
+    @Override
+    public String key(SyntheticSample sample) {
+        return sample.id();
+    }
+
+    @Override
+    public long payloadBytes() {
+        return pixels.maskBytes() + pixels.imageBytes() + MAX_SHARES_BYTES;
+    }
+}

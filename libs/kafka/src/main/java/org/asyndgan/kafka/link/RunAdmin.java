@@ -1,0 +1,91 @@
+package org.asyndgan.kafka.link;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.asyndgan.kafka.codec.SchemaRegistry;
+import org.asyndgan.kafka.codec.Topic;
+import org.asyndgan.kafka.codec.Topics;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.kafka.log.LogWriter;
+import org.asyndgan.kafka.log.TopicProvisioner;
+import org.asyndgan.kafka.log.TopicWatch;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStatus;
+import org.asyndgan.protocol.SiteId;
+
+/** Writes the federation-wide topics {@code F.runs} and {@code F.revoked}. Each call reconnects and can be retried. */
+public final class RunAdmin {
+
+    private RunAdmin() {}
+
+    /**
+     * Registers missing schemas, creates the run's topics, and publishes the run file.
+     *
+     * <p>An unfinished run becomes the latest again, so that sites return to it. Sites may be added to a known run.
+     *
+     * @throws org.asyndgan.kafka.TransportException ADG-129 if a run of this name has other settings, ADG-106 if it has lost a topic
+     */
+    public static RunStatus open(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
+        Topics topics = link.topics(run);
+        try (var catalog = new RunCatalog(link);
+                var registry = new SchemaRegistry(link.registry());
+                var provisioner = new TopicProvisioner(link.broker())) {
+            Optional<RunStatus> known = catalog.find(run.name());
+            boolean isLatest = known.isPresent() && known.equals(catalog.latest());
+            catalog.requireSame(run);
+            if (known.isPresent()) {
+                requireNoneDeleted(topics, sites, provisioner.existing());
+            }
+            registry.register();
+            provisioner.provision(topics.all(sites));
+            RunStatus status = known.orElse(new RunStatus(run, false));
+            if (!status.finished() && !isLatest) {
+                write(link, Topics.runs(link.federation()), status);
+            }
+            return status;
+        }
+    }
+
+    /** Recreating a deleted topic would hide the data loss. A site without any topics is considered new. */
+    private static void requireNoneDeleted(Topics topics, Collection<SiteId> sites, Set<String> existing) {
+        List<SiteId> known = sites.stream()
+                .filter(site -> topics.ofSite(site).stream().map(Topic::name).anyMatch(existing::contains))
+                .toList();
+        for (Topic<?> topic : GeneratorLink.essentialTopics(topics, known)) {
+            if (!existing.contains(topic.name())) {
+                throw TopicWatch.missing(topic.name());
+            }
+        }
+    }
+
+    /** Announces that a run has completed its steps and published its samples. */
+    public static void finish(LinkSettings link, RunSettings run) {
+        write(link, Topics.runs(link.federation()), new RunStatus(run, true));
+    }
+
+    /** Notifies all generators that a site is revoked or readmitted. The topic and its schema must exist. */
+    public static void setRevoked(LinkSettings link, SiteId site, boolean isRevoked) {
+        Topic<SiteId> topic = Topics.revoked(link.federation());
+        if (isRevoked) {
+            write(link, topic, site);
+        } else {
+            send(link, topic, new ProducerRecord<>(topic.name(), site.slug(), null));
+        }
+    }
+
+    private static <T> void write(LinkSettings link, Topic<T> topic, T value) {
+        try (var registry = new SchemaRegistry(link.registry())) {
+            send(link, topic, registry.record(topic, value));
+        }
+    }
+
+    private static void send(LinkSettings link, Topic<?> topic, ProducerRecord<String, byte[]> record) {
+        try (var writer = new LogWriter(link.broker(), topic.name(), topic.maxBytes())) {
+            writer.write(Stream.of(record));
+        }
+    }
+}

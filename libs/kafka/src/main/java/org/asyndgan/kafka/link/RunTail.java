@@ -1,0 +1,134 @@
+package org.asyndgan.kafka.link;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.kafka.Decoded;
+import org.asyndgan.kafka.Resources;
+import org.asyndgan.kafka.codec.SchemaRegistry;
+import org.asyndgan.kafka.codec.Topic;
+import org.asyndgan.kafka.codec.Topics;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.kafka.log.LogReader;
+import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SyntheticSample;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tails the topics of an open run from the beginning. Records of each topic arrive in order.
+ *
+ * <p>Unreadable records and records that impersonate another site are skipped. The first per topic is logged.
+ */
+public final class RunTail<T> implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunTail.class);
+    private static final int MAX_POLLED = 64;
+
+    private final Map<String, Topic<? extends T>> topics = new HashMap<>();
+    private final Set<String> warned = new HashSet<>();
+    private final Resources resources = new Resources();
+    private final SchemaRegistry registry;
+    private final LogReader reader;
+
+    private RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
+        try {
+            registry = resources.add(new SchemaRegistry(link.registry()));
+            int maxBytes = followed.stream().mapToInt(Topic::maxBytes).max().orElseThrow();
+            reader = resources.add(LogReader.tailing(
+                    link.broker().forRecordsOf(maxBytes), followed.get(0).name()));
+            for (Topic<? extends T> topic : followed) {
+                topics.put(topic.name(), topic);
+                reader.require(topic);
+                reader.follow(topic, 0);
+            }
+        } catch (RuntimeException e) {
+            resources.close();
+            throw e;
+        }
+    }
+
+    /** Tails the events of the centre and of these sites from the beginning. */
+    public static RunTail<RunEvent> events(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
+        return new RunTail<>(link, eventTopics(link.topics(run), sites));
+    }
+
+    public static RunTail<Preview> previews(LinkSettings link, RunSettings run) {
+        return new RunTail<>(link, List.of(link.topics(run).previews()));
+    }
+
+    public static RunTail<SyntheticSample> samples(LinkSettings link, RunSettings run) {
+        return new RunTail<>(link, List.of(link.topics(run).samples()));
+    }
+
+    /** Tails the journal, previews and events: {@code FoldRecord}, {@link Preview} and {@link RunEvent} values. */
+    public static RunTail<Object> all(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
+        Topics topics = link.topics(run);
+        List<Topic<?>> all = new ArrayList<>(List.of(topics.journal(), topics.previews()));
+        all.addAll(eventTopics(topics, sites));
+        return new RunTail<>(link, all);
+    }
+
+    private static List<Topic<RunEvent>> eventTopics(Topics topics, Collection<SiteId> sites) {
+        return Stream.concat(Stream.of(topics.events()), sites.stream().map(topics::events))
+                .toList();
+    }
+
+    public List<T> poll() {
+        return pollEntries().stream().map(Entry::value).toList();
+    }
+
+    /** Returns up to {@value #MAX_POLLED} records, waiting a few milliseconds if none is available. */
+    public List<Entry<T>> pollEntries() {
+        List<Entry<T>> entries = new ArrayList<>();
+        for (int i = 0; i < MAX_POLLED; i++) {
+            var next = reader.poll(i == 0 ? LogReader.MOMENT : Duration.ZERO);
+            if (next.isEmpty()) {
+                break;
+            }
+            decode(next.get()).ifPresent(entries::add);
+        }
+        return entries;
+    }
+
+    /** Passes all existing values that have not been delivered yet to the consumer. Requires a tail of one topic. */
+    public void readToEnd(Consumer<? super T> consumer) {
+        if (topics.size() != 1) {
+            throw new IllegalStateException("Only a single topic can be read to its end, not " + topics.keySet());
+        }
+        Topic<?> only = topics.values().iterator().next();
+        reader.readUpTo(only, reader.end(only), record -> decode(record)
+                .map(Entry::value)
+                .ifPresent(consumer));
+    }
+
+    private Optional<Entry<T>> decode(ConsumerRecord<String, byte[]> record) {
+        Decoded<? extends T> decoded = registry.read(topics.get(record.topic()), record.value());
+        if (decoded instanceof Decoded.Refused<?> refused && warned.add(record.topic())) {
+            LOG.warn("Skipped a record that {} topic={} offset={}", refused.reason(), record.topic(), record.offset());
+        }
+        Instant at = Instant.ofEpochMilli(record.timestamp());
+        return decoded.valid().map(value -> new Entry<>(at, value));
+    }
+
+    @Override
+    public void close() {
+        resources.close();
+    }
+
+    /** A value with the time at which the broker stored it. */
+    public record Entry<T>(Instant at, T value) {}
+}

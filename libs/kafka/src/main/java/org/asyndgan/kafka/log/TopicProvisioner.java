@@ -1,0 +1,142 @@
+package org.asyndgan.kafka.log;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.kafka.BrokerSettings;
+import org.asyndgan.kafka.Faults;
+import org.asyndgan.kafka.TransportException;
+import org.asyndgan.kafka.codec.Topic;
+
+/**
+ * Creates topics and checks existing ones. Replication is the brokers' default.
+ *
+ * <p>All methods throw {@link TransportException} if the brokers are unreachable or reject a request.
+ */
+public final class TopicProvisioner implements AutoCloseable {
+
+    /** The controller accepts 10,000 metadata records per request, and a topic needs one per setting. */
+    private static final int TOPICS_PER_REQUEST = 500;
+
+    /** Kafka's limit applies to a producer batch, which has headers and may hold several small records. */
+    private static final int BATCH_OVERHEAD_BYTES = 512 << 10;
+
+    private static final String LIMIT = "max.message.bytes";
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private final BrokerSettings broker;
+    private final Admin admin;
+
+    public TopicProvisioner(BrokerSettings broker) {
+        this.broker = broker;
+        this.admin = broker.admin("topics");
+    }
+
+    /** Names of all topics that this party may see. */
+    public Set<String> existing() {
+        return Faults.await(admin.listTopics().names(), broker, "listing topics");
+    }
+
+    /**
+     * Creates the missing topics and validates the configuration of all given topics.
+     *
+     * @throws TransportException ADG-107 if an existing topic is configured incompatibly
+     */
+    public void provision(Collection<? extends Topic<?>> topics) {
+        Set<String> existing = existing();
+        List<NewTopic> missing = topics.stream()
+                .filter(topic -> !existing.contains(topic.name()))
+                .map(TopicProvisioner::newTopic)
+                .toList();
+        for (int from = 0; from < missing.size(); from += TOPICS_PER_REQUEST) {
+            create(missing.subList(from, Math.min(missing.size(), from + TOPICS_PER_REQUEST)));
+        }
+        check(List.copyOf(topics));
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ofSeconds(1));
+    }
+
+    private static NewTopic newTopic(Topic<?> topic) {
+        Map<String, String> settings = new HashMap<>(retention(topic));
+        settings.put(LIMIT, Integer.toString(topic.maxBytes() + BATCH_OVERHEAD_BYTES));
+        // With broker timestamps, a client's wrong clock can neither get records rejected nor change their retention.
+        settings.put("message.timestamp.type", "LogAppendTime");
+        return new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings);
+    }
+
+    private static Map<String, String> retention(Topic<?> topic) {
+        return switch (topic.kind().retention()) {
+            case ALL -> Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
+            case LATEST -> Map.of("cleanup.policy", "compact");
+            case RECENT -> Map.of("cleanup.policy", "delete");
+        };
+    }
+
+    private void create(List<NewTopic> topics) {
+        var answers = admin.createTopics(topics).values();
+        answers.forEach((name, answer) -> {
+            try {
+                Faults.await(answer, broker, "creating topic " + name);
+            } catch (TransportException e) {
+                if (!(e.getCause() instanceof TopicExistsException)) {
+                    throw e;
+                }
+            }
+        });
+        // The controller responds before the brokers have the metadata of a new topic.
+        long deadline = System.nanoTime() + broker.timeout().toNanos();
+        while (!existing().containsAll(answers.keySet()) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private void check(List<? extends Topic<?>> topics) {
+        var descriptions =
+                admin.describeTopics(topics.stream().map(Topic::name).toList()).topicNameValues();
+        var configs = admin.describeConfigs(
+                        topics.stream().map(TopicProvisioner::resource).toList())
+                .values();
+        for (Topic<?> topic : topics) {
+            String doing = "describing topic " + topic;
+            int partitions = Faults.await(descriptions.get(topic.name()), broker, doing)
+                    .partitions()
+                    .size();
+            require(partitions == 1, topic, partitions + " partitions", "1");
+            Config config = Faults.await(configs.get(resource(topic)), broker, doing);
+            retention(topic).forEach((name, needed) -> {
+                String value = config.get(name).value();
+                require(value.equals(needed), topic, name + "=" + value, needed);
+            });
+            int limit = Integer.parseInt(config.get(LIMIT).value());
+            require(limit >= topic.maxBytes(), topic, LIMIT + "=" + limit, topic.maxBytes() + " or more");
+        }
+    }
+
+    private static ConfigResource resource(Topic<?> topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+    }
+
+    private static void require(boolean suits, Topic<?> topic, String has, String needed) {
+        if (!suits) {
+            throw new TransportException(
+                    ErrorCode.TOPIC_UNSUITABLE,
+                    "Topic " + topic + " has " + has + " where " + needed
+                            + " is needed. Correct it with kafka-configs.sh --alter, or choose another run name.",
+                    null);
+        }
+    }
+}

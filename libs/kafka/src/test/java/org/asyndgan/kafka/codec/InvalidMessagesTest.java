@@ -1,0 +1,222 @@
+package org.asyndgan.kafka.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.apache.avro.specific.SpecificRecord;
+import org.asyndgan.kafka.Decoded;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.schemas.BatchMessage;
+import org.asyndgan.schemas.ClassStatisticsField;
+import org.asyndgan.schemas.CopyCheckField;
+import org.asyndgan.schemas.DeadLetterMessage;
+import org.asyndgan.schemas.EventMessage;
+import org.asyndgan.schemas.GradientField;
+import org.asyndgan.schemas.GradientMessage;
+import org.asyndgan.schemas.LabelsField;
+import org.asyndgan.schemas.ManifestMessage;
+import org.asyndgan.schemas.MaskMessage;
+import org.asyndgan.schemas.MaskUseField;
+import org.asyndgan.schemas.ParticipationField;
+import org.asyndgan.schemas.PublishedField;
+import org.asyndgan.schemas.RejectionField;
+import org.asyndgan.schemas.RejectionKind;
+import org.asyndgan.schemas.RunMessage;
+import org.asyndgan.schemas.SampleMessage;
+import org.asyndgan.schemas.ShareField;
+import org.asyndgan.schemas.SiteStatusField;
+import org.asyndgan.schemas.SliceField;
+import org.asyndgan.schemas.TensorField;
+import org.asyndgan.schemas.VersionField;
+import org.junit.jupiter.api.Test;
+
+/** Each case changes one field of a valid message. The run has one grey 16 x 16 image per batch, and 2 classes. */
+class InvalidMessagesTest {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final Topics TOPICS = new Topics("f", RunSettings.DEFAULT.with("image.size", 16));
+
+    @Test
+    void masks() {
+        var mask = new Sample(
+                TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, new SliceField(7L, 0, 3.0), List.of(1)));
+
+        mask.refuses("patchTop", 1, "outside the mask");
+        mask.refuses("patchLeft", Integer.MAX_VALUE, "outside the mask");
+        mask.refuses("patchLeft", -1, "must start inside");
+        mask.refuses("slice.index", -1, "out of range");
+        mask.refuses("slice.spacing", Double.NaN, "out of range");
+        mask.refuses("labels.size", 4000, "the mask has size 4000 and 2 classes, but the run requires 16 and 2");
+        mask.refuses("labels.classes", 129, "the mask has size 16 and 129 classes, but the run requires 16 and 2");
+        mask.refuses("labels.data", ByteBuffer.allocate(4), "there are 4 bytes for 256 elements");
+        mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range for 2 classes");
+        mask.refuses(
+                "labels.data", ByteBuffer.allocate(256).put(7, (byte) -1), "label 255 is out of range for 2 classes");
+        for (String id : List.of(" ", "a\nb", "x".repeat(201))) {
+            mask.refuses("id", id, "mask id is empty, not printable or longer than 200 characters");
+        }
+    }
+
+    @Test
+    void answers() {
+        var gradient = new GradientField(new VersionField(1, 4L), tensor(1, 1, 16, 16), 1.0, 1.0, 0.5, 0.5, 3L, 10L);
+        var answer = new Sample(TOPICS.gradients(MERCY), new GradientMessage(2L, 5L, gradient, null));
+
+        answer.refuses("sequence", -1L, "start at 0");
+        answer.refuses("position", -1L, "position is -1, less than 0");
+        answer.refuses("refusal", "is odd", "a gradient or a refusal");
+        answer.refuses("gradient", null, "a gradient or a refusal");
+        answer.refuses("gradient.generatedBy.epoch", 0, "epoch 0");
+        answer.refuses("gradient.generatedBy.step", -1L, "step -1");
+        answer.refuses("gradient.values.shape", List.of(1, 16, 16), "the tensor has 3 axes, not 4");
+        answer.refuses(
+                "gradient.values.shape",
+                List.of(1, 1, 8, 32),
+                "shape [1, 1, 8, 32], but the run requires [1, 1, 16, 16]");
+        answer.refuses("gradient.values.data", ByteBuffer.allocate(257), "there are 257 bytes for 256 elements");
+        answer.refuses("gradient.values.factors", List.of(), "there are 0 factors for 1 maps");
+        for (double factor : new double[] {-1, Double.NaN, Math.nextUp((double) Float.MAX_VALUE / 127)}) {
+            answer.refuses("gradient.values.factors", List.of(factor), "factor " + factor + " is out of range");
+        }
+        answer.refuses("gradient.discriminatorLoss", Double.NaN, "discriminatorLoss is NaN");
+        answer.refuses("gradient.adversarialLoss", Double.POSITIVE_INFINITY, "adversarialLoss is Infinity");
+        answer.refuses("gradient.realScore", 1.5, "realScore is 1.5, not 0 to 1");
+        answer.refuses("gradient.fakeScore", Double.NaN, "fakeScore is NaN, not 0 to 1");
+        answer.refuses("gradient.computeMillis", -5L, "computeMillis is -5, less than 0");
+    }
+
+    @Test
+    void batches() {
+        var message =
+                new BatchMessage(2L, new VersionField(1, 4L), List.of(new MaskUseField("m", 3)), tensor(1, 1, 16, 16));
+        var batch = new Sample(TOPICS.synthetic(MERCY), message);
+
+        batch.refuses("masks", List.of(), "but 0 masks");
+        batch.refuses("masks", List.of(new MaskUseField("m", 8)), "Flip 8");
+        batch.refuses("images.shape", Collections.nCopies(1000, 1), "the tensor has 1000 axes, not 4");
+        batch.refuses("images.shape", Collections.nCopies(4, 65_536), "requires [1, 1, 16, 16]");
+        batch.refuses("images.shape", List.of(-1, -1, 16, 16), "requires [1, 1, 16, 16]");
+    }
+
+    @Test
+    void manifests() {
+        var manifest = new Sample(
+                TOPICS.sites(MERCY),
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null, List.of()));
+
+        manifest.refuses("statistics", statistics(0, Float.NaN, 0f), "out of range");
+        manifest.refuses("statistics", statistics(0, 0, Float.POSITIVE_INFINITY), "out of range");
+        manifest.refuses("statistics", statistics(99, 0, 0f), "do not fit");
+        manifest.refuses("statistics", statistics(0, 0, 0f, 0f), "do not fit");
+        manifest.refuses("images", 0, "claims 0 images");
+        manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
+        manifest.refuses("session", "s".repeat(201), "longer than 200 characters");
+    }
+
+    private static List<ClassStatisticsField> statistics(int classIndex, float mean, Float... loadings) {
+        List<Float> row = List.of(loadings);
+        return List.of(new ClassStatisticsField(classIndex, 0, mean, row, row, row, 0f));
+    }
+
+    @Test
+    void samples() {
+        var sample = new Sample(
+                TOPICS.samples(),
+                new SampleMessage(
+                        new VersionField(1, 0L),
+                        "s",
+                        0,
+                        4,
+                        0,
+                        labels(),
+                        tensor(1, 16, 16),
+                        1L,
+                        List.of(new ShareField(1.0, 1.0, 1.0, 1.0)),
+                        0,
+                        0,
+                        null,
+                        null,
+                        List.of(),
+                        0,
+                        List.of()));
+
+        sample.refuses("image.shape", List.of(1, 8, 32), "requires [1, 16, 16]");
+        sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");
+        sample.refuses("shares", List.of(), "0 sites");
+        sample.refuses("shares", List.of(new ShareField(1.0, Double.NaN, Double.NaN, 1.0)), "outside [0, 1]");
+    }
+
+    @Test
+    void eventsOfASite() {
+        var event = new Sample(
+                TOPICS.events(MERCY),
+                new EventMessage("site/mercy", Instant.EPOCH, 0L, "started", new SiteStatusField(0L, "", false)));
+
+        for (String source : List.of("generator", "site/st-mary", "site/mercy2")) {
+            event.refuses("source", source, "site mercy writes as " + source);
+        }
+        event.refuses("data", new PublishedField(1, 1), "site/mercy may not send Published");
+        event.refuses("data", null, "site/mercy may not send None");
+        event.refuses("data.answers", -1L, "answers is -1");
+        event.refuses("step", -1L, "step is -1");
+        assertThat(TOPICS.events(MERCY).maxBytes()).isEqualTo(16 << 10);
+    }
+
+    @Test
+    void deadLettersOfASite() {
+        var letter = new Sample(
+                TOPICS.dead(MERCY),
+                new DeadLetterMessage("t", 1L, "mercy", new RejectionField(RejectionKind.REFUSED, "is odd")));
+
+        letter.refuses("site", "st-mary", "must concern that site");
+        letter.refuses("site", null, "must concern that site");
+        letter.refuses("site", "../\n" + "x".repeat(1000), "../?xxx");
+    }
+
+    @Test
+    void runFiles() {
+        var run = new Sample(Topics.runs("f"), new RunMessage(TOPICS.run().toJson(), false));
+
+        run.refuses("settings", "{\"sendRealScores\":true}", "sendRealScores");
+        for (String json : List.of("<html>", "null", "[]", "{\"image\":null}", "{\"name\":\"../x\"}")) {
+            run.refuses("settings", json, "is invalid: ");
+        }
+    }
+
+    private static LabelsField labels() {
+        return new LabelsField(16, 2, ByteBuffer.allocate(256));
+    }
+
+    private static TensorField tensor(Integer... shape) {
+        return new TensorField(List.of(shape), List.of(1.0), ByteBuffer.allocate(256));
+    }
+
+    private record Sample(Topic<?> topic, SpecificRecord message) {
+
+        void refuses(String path, Object value, String reason) {
+            Object before = replace(message, path, value);
+            assertThat(topic.decode(message))
+                    .as("%s = %s", path, value)
+                    .isInstanceOfSatisfying(Decoded.Refused.class, refused -> assertThat(refused.reason())
+                            .contains(reason)
+                            .hasSizeLessThan(301));
+            replace(message, path, before);
+            assertThat(topic.decode(message)).isInstanceOf(Decoded.Valid.class);
+        }
+
+        private static Object replace(SpecificRecord record, String path, Object value) {
+            String[] parts = path.split("\\.", 2);
+            int field = record.getSchema().getField(parts[0]).pos();
+            Object before = record.get(field);
+            if (parts.length == 2) {
+                return replace((SpecificRecord) before, parts[1], value);
+            }
+            record.put(field, value);
+            return before;
+        }
+    }
+}

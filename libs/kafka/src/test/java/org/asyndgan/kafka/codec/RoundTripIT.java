@@ -1,0 +1,371 @@
+package org.asyndgan.kafka.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.AfterProperty;
+import net.jqwik.api.lifecycle.BeforeProperty;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.kafka.Decoded;
+import org.asyndgan.kafka.SharedStack;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.ClassStatistics;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.EightBitGradient;
+import org.asyndgan.protocol.EventData;
+import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Published;
+import org.asyndgan.protocol.EventData.Score;
+import org.asyndgan.protocol.EventData.Scored;
+import org.asyndgan.protocol.EventData.Shares;
+import org.asyndgan.protocol.EventData.SiteChanged;
+import org.asyndgan.protocol.EventData.SiteStatus;
+import org.asyndgan.protocol.EventData.SiteStep;
+import org.asyndgan.protocol.EventData.Started;
+import org.asyndgan.protocol.EventData.Stepped;
+import org.asyndgan.protocol.EventData.Trained;
+import org.asyndgan.protocol.EventData.Validated;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.Rejection;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStatus;
+import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.protocol.SiteRefusal;
+import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.protocol.SiteShare;
+import org.asyndgan.protocol.SlicePosition;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.protocol.Withdrawal;
+
+/** Every message survives a round trip through its Avro record and bytes. */
+class RoundTripIT {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+
+    private final Topics topics = new Topics(
+            "f",
+            RunSettings.DEFAULT.with(Map.of(
+                    "batchSize",
+                    8,
+                    "image.size",
+                    16,
+                    "image.channels",
+                    Modality.RGB,
+                    "image.labels",
+                    List.of(0, 1, 2))));
+    private SchemaRegistry registry;
+
+    @BeforeProperty
+    void start() {
+        registry = new SchemaRegistry(SharedStack.registry());
+        registry.register();
+    }
+
+    @AfterProperty
+    void stop() {
+        registry.close();
+    }
+
+    @Property(tries = 20)
+    void runs(@ForAll("counts") long seed, @ForAll boolean finished) {
+        assertRoundTrips(Topics.runs("f"), new RunStatus(topics.run().with("seed", seed), finished));
+    }
+
+    @Property(tries = 100)
+    void manifests(@ForAll("manifests") SiteManifest manifest) {
+        assertRoundTrips(topics.sites(MERCY), manifest);
+    }
+
+    @Property(tries = 100)
+    void masks(@ForAll("labels") LabelMap labels, @ForAll("ids") String id) {
+        SharedMask mask = new SharedMask(MERCY, id, labels);
+
+        assertRoundTrips(topics.masks(MERCY), mask);
+        assertRoundTrips(
+                topics.masks(MERCY),
+                new SharedMask(MERCY, id, labels, mask.patch(), Optional.of(new SlicePosition(-9, 4, 2.5))));
+    }
+
+    @Property(tries = 10)
+    void samplesOfARunWithBodyMasksHaveNoBodyClass(@ForAll("samples") SyntheticSample sample) {
+        assertRoundTrips(new Topics("f", topics.run().with("image.body", true)).samples(), sample);
+    }
+
+    @Property(tries = 100)
+    void batches(@ForAll("batches") SyntheticBatch message) {
+        assertRoundTrips(topics.synthetic(MERCY), message);
+    }
+
+    @Property(tries = 100)
+    void gradients(
+            @ForAll("versions") GeneratorVersion generatedBy,
+            @ForAll("counts") long number,
+            @ForAll("losses") double loss,
+            @ForAll("scores") double score,
+            @ForAll("images") FloatTensor values) {
+        SiteGradient gradient = new SiteGradient(
+                new BatchId(MERCY, number),
+                generatedBy,
+                values,
+                new SiteReport(loss, -loss, score, 1 - score, number, number / 2));
+
+        for (SiteGradient sent : List.of(gradient, gradient.withoutRealImages())) {
+            assertThat(sent(topics.gradients(MERCY), new PositionedAnswer(sent, number)))
+                    .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(EightBitGradient.rounded(sent), number)));
+        }
+        assertRoundTrips(
+                topics.gradients(MERCY), new PositionedAnswer(SiteRefusal.ofAll(MERCY, "€".repeat(500)), number));
+    }
+
+    @Property(tries = 100)
+    void foldRecords(@ForAll("foldRecords") FoldRecord record) {
+        assertRoundTrips(topics.journal(), record);
+    }
+
+    @Property(tries = 100)
+    void samples(@ForAll("samples") SyntheticSample sample) {
+        assertRoundTrips(topics.samples(), sample);
+    }
+
+    @Property(tries = 100)
+    void previews(@ForAll("previews") Preview preview) {
+        assertRoundTrips(topics.previews(), preview);
+    }
+
+    @Property(tries = 100)
+    void events(@ForAll("ids") String word, @ForAll("counts") long number, @ForAll("losses") double value) {
+        Instant at = Instant.ofEpochMilli(number);
+        var part = new SiteStep(2, number, value, 0.1, 0.2, OptionalDouble.of(0.3), OptionalDouble.empty());
+        List<EventData> all = List.of(
+                EventData.NONE,
+                new SiteStatus(number, word, number % 2 == 0),
+                new Started(number, word, "17"),
+                new Stepped(value, 0.1, 0.2, 3, Map.of(MERCY, part)),
+                new SiteChanged(MERCY, Participation.COPY_ALARM),
+                Alerts.of(List.of(Alerts.Kind.values()).get(Math.floorMod(number, Alerts.Kind.values().length)), word),
+                new Shares(Map.of(MERCY, new SiteShare(0.1, 0.2, 0.3, 0.4))),
+                new Published(1, 2),
+                new Trained(number, value, 0.1),
+                new Validated(number, value),
+                new Scored(List.of(new Score(word, 3, 0.1, 0.2, 0.3, value))));
+
+        assertThat(all).hasSameSizeAs(EventData.class.getPermittedSubclasses());
+        for (EventData data : all) {
+            if (data instanceof SiteStatus) {
+                assertRoundTrips(topics.events(MERCY), new RunEvent("site/mercy", at, number, word, data));
+            } else {
+                assertRoundTrips(topics.events(), new RunEvent("generator", at, number, word, data));
+            }
+        }
+    }
+
+    @Property(tries = 100)
+    void deadLetters(@ForAll("ids") String word, @ForAll("counts") long number) {
+        DeadLetter letter = new DeadLetter(
+                "pilot.gradients.mercy",
+                number,
+                number % 3 == 0 ? Optional.of(MERCY) : Optional.empty(),
+                new Rejection(Rejection.Kind.FAULTY, "has " + word));
+
+        assertRoundTrips(topics.dead(), letter);
+    }
+
+    private <T> void assertRoundTrips(Topic<T> topic, T value) {
+        assertThat(sent(topic, value)).isEqualTo(new Decoded.Valid<>(value));
+    }
+
+    private <T> Decoded<T> sent(Topic<T> topic, T value) {
+        return registry.read(topic, registry.write(topic, value));
+    }
+
+    @Provide
+    Arbitrary<String> ids() {
+        return Arbitraries.strings()
+                .withCharRange('!', '~')
+                .withChars('é', 'ß')
+                .ofMinLength(1)
+                .ofMaxLength(200);
+    }
+
+    @Provide
+    Arbitrary<Long> counts() {
+        return Arbitraries.longs().between(0, Long.MAX_VALUE / 2);
+    }
+
+    @Provide
+    Arbitrary<Double> losses() {
+        return Arbitraries.doubles().between(-1e9, 1e9);
+    }
+
+    @Provide
+    Arbitrary<Double> scores() {
+        return Arbitraries.doubles().between(0, 1);
+    }
+
+    @Provide
+    Arbitrary<GeneratorVersion> versions() {
+        return Combinators.combine(Arbitraries.integers().greaterOrEqual(1), counts())
+                .as(GeneratorVersion::new);
+    }
+
+    @Provide
+    Arbitrary<LabelMap> labels() {
+        return Arbitraries.bytes()
+                .between((byte) 0, (byte) 2)
+                .array(byte[].class)
+                .ofSize(256)
+                .map(labels -> LabelMap.adopt(16, 16, 3, labels));
+    }
+
+    @Provide
+    Arbitrary<FloatTensor> images() {
+        return Arbitraries.randoms().map(random -> {
+            byte[] levels = new byte[8 * 3 * 256];
+            random.nextBytes(levels);
+            return EightBit.decode(levels, 8, 3, 16, 16);
+        });
+    }
+
+    /** The longest ids make the largest record. */
+    @Provide
+    Arbitrary<SyntheticBatch> batches() {
+        return Combinators.combine(counts(), versions(), images(), Arbitraries.of("m", "€".repeat(200)))
+                .as((sequence, version, images, id) -> new SyntheticBatch(
+                        new BatchId(MERCY, sequence),
+                        version,
+                        IntStream.range(0, 8).mapToObj(i -> new MaskUse(id, i)).toList(),
+                        images));
+    }
+
+    @Provide
+    Arbitrary<SiteManifest> manifests() {
+        return Combinators.combine(
+                        ids(),
+                        Arbitraries.integers().between(1, 1000),
+                        Arbitraries.of(ParticipationState.values())
+                                .map(state -> new Participation(state, "reason of " + state)),
+                        privacy())
+                .as((session, images, presence, privacy) -> new SiteManifest(
+                        MERCY,
+                        session,
+                        presence,
+                        images,
+                        2 * images,
+                        List.of(CopyCheckStatus.values()).get(images % 3),
+                        privacy,
+                        privacy.isEmpty() && images >= ClassStatistics.MIN_PATIENTS
+                                ? statistics()
+                                : ClassStatistics.NONE));
+    }
+
+    private static ClassStatistics statistics() {
+        Function<Float, List<Float>> row = value -> Collections.nCopies(3, value);
+        return new ClassStatistics(List.of(
+                new ClassStatistics.Entry(1, 0, 0.1f, row.apply(0.2f), row.apply(0.3f), row.apply(0.4f), 0.5f)));
+    }
+
+    private static Arbitrary<Optional<PrivacyStatement>> privacy() {
+        Arbitrary<Double> above0 = Arbitraries.doubles().between(0.01, 1000);
+        return Combinators.combine(Arbitraries.of("image", "patient"), above0, above0)
+                .as((unit, epsilon, noise) ->
+                        new PrivacyStatement(unit, 45, epsilon, 1e-5, noise, 1 / (1 + noise), epsilon / 2))
+                .optional();
+    }
+
+    @Provide
+    Arbitrary<Preview> previews() {
+        return Combinators.combine(labels(), versions(), Arbitraries.integers().between(0, Preview.MAX_COUNT - 1))
+                .as((labels, version, probe) ->
+                        new Preview(version, probe, MERCY, labels, EightBit.rounded(labels.oneHot())));
+    }
+
+    @Provide
+    Arbitrary<SyntheticSample> samples() {
+        return Combinators.combine(
+                        labels(), versions(), ids(), Arbitraries.integers().between(1, 1000), privacy())
+                .as((labels, version, id, count, privacy) -> new SyntheticSample(
+                        version,
+                        id,
+                        count - 1,
+                        count,
+                        count / 2,
+                        labels,
+                        EightBit.rounded(labels.oneHot()),
+                        new SampleOrigin(
+                                version.step(),
+                                Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.25, 0.5)),
+                                count / 2,
+                                count / 3,
+                                privacy,
+                                count % 3 == 0
+                                        ? Optional.empty()
+                                        : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))),
+                                List.of(new Withdrawal(version.step(), count % 2 == 0)),
+                                count / 5,
+                                new MaskComparison(List.of(new MaskComparison.Row(
+                                        1,
+                                        new MaskComparison.Summary(1, 90, 0.1, 0.2, 0.3, 0.4),
+                                        new MaskComparison.Summary(0.9, 80, 0.5, 0.6, 0.7, 0.8)))))));
+    }
+
+    @Provide
+    Arbitrary<FoldRecord> foldRecords() {
+        return Combinators.combine(
+                        versions(),
+                        counts(),
+                        ids(),
+                        scores(),
+                        Arbitraries.of(FoldRecord.Status.values()),
+                        Arbitraries.of(Rejection.Kind.values()),
+                        privacy())
+                .as((version, number, reason, weight, status, kind, privacy) -> new FoldRecord(
+                        version,
+                        List.of(new FoldRecord.Fold(
+                                new BatchId(MERCY, number), number / 2, number / 3, weight, number, weight * 1e6)),
+                        List.of(
+                                new FoldRecord.Drop(new BatchId(MERCY, number), -1, new Rejection(kind, reason)),
+                                new FoldRecord.Drop(new BatchId(MERCY, 0), number, new Rejection(kind, reason))),
+                        List.of(new FoldRecord.MemberChange(
+                                new SiteId("st-mary"),
+                                status,
+                                7,
+                                List.of(CopyCheckStatus.values()).get((int) (number % 3)),
+                                privacy,
+                                number,
+                                statistics())),
+                        List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
+                        Map.of(MERCY, number, new SiteId("st-mary"), 0L),
+                        ~number,
+                        reason));
+    }
+}

@@ -1,0 +1,227 @@
+package org.asyndgan.kafka.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.confluent.kafka.schemaregistry.client.CachedSchemaRegistryClient;
+import io.confluent.kafka.serializers.KafkaAvroDeserializer;
+import io.confluent.kafka.serializers.KafkaAvroSerializer;
+import io.confluent.kafka.serializers.subject.RecordNameStrategy;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.io.EncoderFactory;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.kafka.Decoded;
+import org.asyndgan.kafka.RegistrySettings;
+import org.asyndgan.kafka.SharedStack;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.EventData.SiteStatus;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteReport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SchemaRegistryIT {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final Topics TOPICS = new Topics("f", RunSettings.DEFAULT.with("image.size", 16));
+    private static final Topic<SharedMask> MASKS = TOPICS.masks(MERCY);
+    private static final SharedMask MASK = new SharedMask(MERCY, "m-1", LabelMap.adopt(16, 16, 2, new byte[256]));
+
+    private SchemaRegistry registry;
+    private CachedSchemaRegistryClient client;
+
+    @BeforeEach
+    void start() {
+        registry = new SchemaRegistry(SharedStack.registry());
+        client = new CachedSchemaRegistryClient(SharedStack.registry().url(), 100);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        client.close();
+        registry.close();
+    }
+
+    @Test
+    void registersOneSubjectForEachMessageOnce() throws Exception {
+        registry.register();
+        registry.register();
+
+        assertThat(client.getAllSubjects()).hasSize(11).contains("org.asyndgan.schemas.BatchMessage");
+        assertThat(client.getAllVersions(TopicKind.JOURNAL.subject())).containsExactly(1);
+        for (String subject : client.getAllSubjects()) {
+            assertThat(client.getCompatibility(subject)).isEqualTo("FULL_TRANSITIVE");
+            assertThat(client.getLatestSchemaMetadata(subject).getSchema()).doesNotContain("avro.java");
+        }
+    }
+
+    @Test
+    void exchangesRecordsWithConfluentsSerialisersAndLaterSchemas() {
+        byte[] ours = written();
+        Map<String, Object> settings = Map.of(
+                "schema.registry.url",
+                SharedStack.registry().url(),
+                "value.subject.name.strategy",
+                RecordNameStrategy.class,
+                "rule.service.loader.enable",
+                false);
+        try (var reader = new KafkaAvroDeserializer(client, settings);
+                var writer = new KafkaAvroSerializer(client, settings)) {
+            var read = (GenericRecord) reader.deserialize(MASKS.name(), ours);
+            String note = "$0{\"name\":\"note\",\"type\":\"string\",\"default\":\"\"},";
+            var later = new GenericData.Record(
+                    new Schema.Parser().parse(read.getSchema().toString().replaceFirst("\"fields\":\\[", note)));
+            later.put("note", "new");
+            read.getSchema().getFields().forEach(field -> later.put(field.name(), read.get(field.name())));
+
+            assertThat(writer.serialize(MASKS.name(), read)).isEqualTo(ours);
+            assertThat(registry.read(MASKS, writer.serialize(MASKS.name(), later)))
+                    .isEqualTo(new Decoded.Valid<>(MASK));
+        }
+    }
+
+    @Test
+    void refusesAnInvalidMessageForTheTopic() {
+        byte[] bytes = written();
+
+        for (byte[] other :
+                Arrays.asList(null, new byte[0], new byte[4], "{\"id\":1}".getBytes(StandardCharsets.UTF_8))) {
+            assertThat(refusal(other)).isEqualTo("does not begin with the magic byte 0 and a schema's id");
+        }
+        for (int id : new int[] {987_654, -1}) {
+            assertThat(refusal(ByteBuffer.wrap(bytes).putInt(1, id).array()))
+                    .isEqualTo("names schema " + id + ", which is not a MaskMessage");
+        }
+        assertThat(refusal(registry.write(Topics.revoked("f"), MERCY))).endsWith("which is not a MaskMessage");
+    }
+
+    @Test
+    void refusesAMaskLargerThanTheRunsBeforeItParsesIt() {
+        registry.register();
+        var large = new SharedMask(MERCY, "m", LabelMap.adopt(512, 512, 2, new byte[512 * 512]));
+        byte[] bytes = registry.write(new Topics("f", TOPICS.run().with("image.size", 512)).masks(MERCY), large);
+
+        // 16 x 16 labels and 4096 bytes for the rest.
+        assertThat(refusal(bytes)).isEqualTo("has " + bytes.length + " bytes, over the limit of 4352");
+        assertThatThrownBy(() -> registry.write(MASKS, large)).hasMessageEndingWith("(ADG-122)");
+    }
+
+    @Test
+    void refusesLengthsThatDisagreeWithTheBytes() throws IOException {
+        byte[] whole = written();
+        var huge = new ByteArrayOutputStream();
+        huge.write(whole, 0, 5);
+        EncoderFactory.get().directBinaryEncoder(huge, null).writeLong(2_000_000_000L);
+
+        for (int length = 5; length < whole.length; length++) {
+            assertThat(refusal(Arrays.copyOf(whole, length))).startsWith("is not a valid MaskMessage: ");
+        }
+        assertThat(refusal(Arrays.copyOf(whole, whole.length + 3))).endsWith("3 bytes follow its end");
+        assertThat(refusal(huge.toByteArray())).endsWith("length 2000000000 exceeds the remaining 0 bytes");
+    }
+
+    @Test
+    void neverThrowsForACorruptedByteInASitesRecord() {
+        registry.register();
+        var gradient = new SiteGradient(
+                new BatchId(MERCY, 1),
+                GeneratorVersion.INITIAL,
+                FloatTensor.zeros(1, 1, 16, 16),
+                new SiteReport(1, 1, 0.5, 0.5, 1, 1));
+
+        changeEachByte(MASKS, MASK);
+        changeEachByte(TOPICS.gradients(MERCY), new PositionedAnswer(gradient, 2));
+        changeEachByte(
+                TOPICS.events(MERCY),
+                new RunEvent(
+                        "site/mercy",
+                        Instant.EPOCH,
+                        1,
+                        "a",
+                        new SiteStatus(1, "epsilon 8 at delta 1.0E-5 by patient", false)));
+    }
+
+    private <T> void changeEachByte(Topic<T> topic, T value) {
+        byte[] whole = registry.write(topic, value);
+        for (int at = 5; at < whole.length; at++) {
+            for (int other : new int[] {0, 1, 2, 3, 4, 64, 127, 128, 254, 255}) {
+                byte[] broken = whole.clone();
+                broken[at] = (byte) other;
+                assertThatCode(() -> registry.read(topic, broken)).doesNotThrowAnyException();
+            }
+        }
+    }
+
+    /** None of these responses may turn a valid record into a dead letter. */
+    @ParameterizedTest
+    @CsvSource({
+        "200, true, is not a schema registry, ADG-102",
+        "404, true, is not a schema registry, ADG-102",
+        "401, false, refused to, ADG-109",
+        "403, false, refused to, ADG-109",
+        "408, false, cannot be reached, ADG-102",
+        "429, false, cannot be reached, ADG-102",
+        "503, true, cannot be reached, ADG-102"
+    })
+    void explainsWhatAnotherServerAnswers(int status, boolean isLoginPage, String words, String code)
+            throws IOException {
+        String text = isLoginPage ? "<html>Please log in</html>" : "{\"error_code\":" + status + ",\"message\":\"No\"}";
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status, text.length());
+            exchange.getResponseBody().write(text.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        other.start();
+        try (var asking = new SchemaRegistry(
+                RegistrySettings.plain("http://127.0.0.1:" + other.getAddress().getPort()))) {
+            assertThatThrownBy(() -> asking.read(MASKS, new byte[] {0, 0, 0, 0, 7, 1}))
+                    .hasMessageContainingAll(words, code);
+            assertThatThrownBy(() -> asking.write(MASKS, MASK)).hasMessageContainingAll(words, code);
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
+    void givesUpOnAServerThatHangs() throws IOException {
+        try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var asking = new SchemaRegistry(new RegistrySettings(
+                        "http://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(300), Map.of()))) {
+            assertThatThrownBy(asking::requireAnswer).hasMessageContainingAll("timed out", "ADG-102");
+        }
+    }
+
+    private byte[] written() {
+        registry.register();
+        return registry.write(MASKS, MASK);
+    }
+
+    private String refusal(byte[] bytes) {
+        return ((Decoded.Refused<SharedMask>) registry.read(MASKS, bytes)).reason();
+    }
+}

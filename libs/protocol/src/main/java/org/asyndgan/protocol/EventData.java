@@ -1,0 +1,88 @@
+package org.asyndgan.protocol;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+
+/** The content of a {@link RunEvent}. Sites send only {@link SiteStatus}, so they cannot forge the centre's figures. */
+public sealed interface EventData {
+
+    EventData NONE = new None();
+
+    /** The event has only a text. */
+    record None() implements EventData {}
+
+    /**
+     * Accompanies every event of a site.
+     *
+     * @param answers batches answered since the worker joined
+     * @param privacy see {@link PrivacyStatement#description}; empty without differential privacy
+     * @param isCopyAlarm whether this event reports a copy alarm
+     */
+    record SiteStatus(long answers, String privacy, boolean isCopyAlarm) implements EventData {}
+
+    /** The generator has started or restarted. */
+    record Started(long parameters, String engine, String javaVersion) implements EventData {}
+
+    /** The generator has taken a step with gradients of these sites. */
+    record Stepped(double stepsPerSecond, double millis, double learningRate, int drops, Map<SiteId, SiteStep> sites)
+            implements EventData {}
+
+    /** One site's part in a step: the number of its gradients, their maximum staleness, and the last one's figures. */
+    record SiteStep(
+            int folds,
+            long staleness,
+            double gradientNorm,
+            double adversarialLoss,
+            double fakeScore,
+            OptionalDouble discriminatorLoss,
+            OptionalDouble realScore) {}
+
+    /** The generator has learnt of a change in a site's participation. */
+    record SiteChanged(SiteId site, Participation participation) implements EventData {}
+
+    /** The generator's warnings of one kind. An empty list means that the earlier ones are resolved. */
+    record Alerts(Kind kind, List<String> messages) implements EventData {
+
+        public static Alerts of(Kind kind, String... messages) {
+            return new Alerts(kind, List.of(messages));
+        }
+
+        /** What the warnings are about. */
+        public enum Kind {
+            /** The run cannot continue. */
+            STALL,
+            /** A site limits the run; sent after every measurement. */
+            PACE,
+            /** Another site limits the run, or none does any longer. */
+            BOTTLENECK_CHANGED,
+            /** The sites' masks or statistics do not match. */
+            SITES_DIFFER,
+            /** The new masks differ from the real ones. */
+            MASKS_DIFFER
+        }
+    }
+
+    /** The sites' shares at the end of the run. */
+    record Shares(Map<SiteId, SiteShare> sites) implements EventData {}
+
+    /** The generator has published {@code samples} of the data set's {@code count} samples. */
+    record Published(int samples, int count) implements EventData {
+
+        public boolean isComplete() {
+            return samples == count;
+        }
+    }
+
+    /** The U-Net has taken a step on synthetic samples. */
+    record Trained(long step, double loss, double stepsPerSecond) implements EventData {}
+
+    /** The U-Net was validated after one of its steps. */
+    record Validated(long step, double dice) implements EventData {}
+
+    /** The U-Net was tested. Scores over too few patients are omitted. */
+    record Scored(List<Score> scores) implements EventData {}
+
+    /** Mean scores over test patients. The subset is a site's name, "class NAME", or empty for all. */
+    record Score(String subset, int patients, double dice, double sensitivity, double specificity, double hd95) {}
+}

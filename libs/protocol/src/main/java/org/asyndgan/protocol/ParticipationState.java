@@ -1,0 +1,48 @@
+package org.asyndgan.protocol;
+
+import java.util.Locale;
+
+/**
+ * The state of one site in one run.
+ *
+ * <p>Within one worker process, any state may follow one that is not {@linkplain #isTerminal terminal}. After a restart,
+ * possibly with different settings or files, the site re-evaluates each run and may start in any state.
+ */
+public enum ParticipationState {
+
+    /** The run is within the site's policy but has not been approved yet. The first step waits for the site. */
+    AWAITING_APPROVAL,
+
+    /** The run is outside the site's policy, does not fit its data, or was declined by someone at the site. */
+    DECLINED,
+
+    /** The site has shared its masks and answers batches. It answers batches in no other state. */
+    JOINED,
+
+    /** The site takes part in no run until an operator resumes it. */
+    PAUSED,
+
+    /** The site's privacy budget allows no further answer in this run. */
+    BUDGET_SPENT,
+
+    /** The site has abandoned the run after an error that would recur. */
+    FAILED,
+
+    /** The site is working on another run, cannot load its data at the moment, or was shut down from its web page. */
+    LEFT;
+
+    /** Whether the site stays in this state until its worker restarts. */
+    public boolean isTerminal() {
+        return this == BUDGET_SPENT || this == FAILED;
+    }
+
+    /** Whether the site may still take part without any change to its decision, settings or files. */
+    public boolean mayTakePart() {
+        return this != DECLINED && !isTerminal();
+    }
+
+    /** The display name, such as {@code awaiting approval}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

@@ -1,0 +1,505 @@
+package org.asyndgan.protocol;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.reference.TissueBands;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.network.LearningRate;
+
+/**
+ * The run file: all settings shared by the parties of a run. The centre writes it once and all others read it.
+ *
+ * <p>It names no site and does not control what a site discloses. Settings are addressed by path, such as
+ * {@code image.size}. Sites receive it over the network, so each constructor checks its ranges and throws
+ * {@link IllegalArgumentException}. Call {@link #requireNetworksFit} before creating the networks.
+ */
+public record RunSettings(
+        @Help("Name of the run") String name,
+        @Help("Random seed; does not affect the sites' secret random numbers") long seed,
+        @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
+        @Help("Number of generator training steps") long steps,
+        @Help("Number of images per site in each step") int batchSize,
+        @Help("Learning rate of the generator") double learningRate,
+        @Help("Adversarial loss function") AdversarialLoss loss,
+        @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,
+        @Help("Number of sites required for the first step and each sync step; 0 means all") int quorum,
+        @Help("Seconds to wait for late sites; 0 means no limit in sync mode, and 30 or more in async mode")
+                double deadline,
+        @Help("Maximum age of a gradient in steps, and three times the batches in flight; 0 grows with the sites")
+                int maxStaleness,
+        ImageSettings image,
+        ReferenceSettings reference,
+        GeneratorSettings generator,
+        DiscriminatorSettings discriminator,
+        SegmentationSettings segmentation) {
+
+    /** The defaults, from the resource {@code defaults.json}; docs/experiments.md shows how they were chosen. */
+    public static final RunSettings DEFAULT = RunJson.defaults();
+
+    /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
+    public static final int STALENESS_PER_OPEN_BATCH = 3;
+
+    /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
+    private static final double DECAY_FROM = 0.5;
+
+    /** The name of a class or region. */
+    private static final String NAME = "[^\\p{C}\\v=]{1,60}";
+
+    private static final int PAINTINGS_PER_MASK = 4;
+    private static final int MAX_STEPS = 1_000_000_000;
+    private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
+    private static final int MAX_ROWS_PER_PASS = 32;
+    private static final int MAX_PIXELS_PER_PASS = MAX_ROWS_PER_PASS * 64 * 64;
+
+    public RunSettings {
+        require(
+                name.matches("[a-z0-9][a-z0-9-]{0,59}"),
+                "'" + RunJson.printable(name) + "' is not a valid run name; use up to 60"
+                        + " lower-case letters, digits and hyphens");
+        requireRange("steps", steps, 1, MAX_STEPS);
+        requireRange("batchSize", batchSize, 1, 4096);
+        requireRate("learningRate", learningRate);
+        requireRange("quorum", quorum, 0, 10_000);
+        requireRange("deadline", deadline, 0, 10_000_000);
+        requireRange("maxStaleness", maxStaleness, 0, 10_000);
+        require(
+                (long) batchSize * image.channels().size() * image.size() * image.size() <= MAX_ELEMENTS_PER_BATCH,
+                "A batch of " + batchSize + " images of size " + image.size()
+                        + " is larger than the record limit of 64 MiB; lower batchSize or image.size");
+    }
+
+    /**
+     * Parses a run file. Missing settings take their default values.
+     *
+     * @throws IllegalArgumentException if the text is not a JSON object of at most 16,384 characters, or if
+     *     {@link #with(Map)} rejects its values
+     */
+    public static RunSettings fromJson(String json) {
+        return DEFAULT.with(valuesIn(json));
+    }
+
+    /** Returns the unvalidated settings in a JSON object, by path. */
+    public static Map<String, Object> valuesIn(String json) {
+        return RunJson.parse(json);
+    }
+
+    /** All settings as indented JSON; equal settings give equal text. */
+    public String toJson() {
+        return RunJson.write(this);
+    }
+
+    /** All settings by path, in file order. Enum values are given by name. */
+    public Map<String, Object> values() {
+        return RunJson.values(this);
+    }
+
+    /** A copy with one setting changed, as in {@code with("image.size", 32)}. */
+    public RunSettings with(String path, Object value) {
+        return with(Map.of(path, value));
+    }
+
+    /**
+     * A copy with several settings changed at once.
+     *
+     * @param changes new values by path, either of the setting's type or as strings
+     * @throws IllegalArgumentException if a path is unknown or a value is of the wrong type or out of range
+     */
+    public RunSettings with(Map<String, ?> changes) {
+        return RunJson.change(this, changes);
+    }
+
+    /** The number of classes K in the generator's masks: the background, the body if enabled, and the labels. */
+    public int classes() {
+        return image.labels().size() + (image.body() ? 1 : 0);
+    }
+
+    /** The number of classes in paintings and class statistics: K, followed by the tissue bands if there are references. */
+    public int paintedClasses() {
+        return classes() + (usesReferences() ? TissueBands.COUNT : 0);
+    }
+
+    /** The number of image channels C. */
+    public int channels() {
+        return image.channels().size();
+    }
+
+    /** Whether the generator takes its anatomy from reference scans. */
+    public boolean usesReferences() {
+        return !reference.checksum().isEmpty();
+    }
+
+    /** The index of the channel that the reference scans resemble; throws {@link IllegalArgumentException} if none. */
+    public int referenceChannel() {
+        List<String> names = Modality.names(image.modalities());
+        for (int c = 0; c < names.size(); c++) {
+            if (names.get(c).equalsIgnoreCase(reference.channel())) {
+                return c;
+            }
+        }
+        throw new IllegalArgumentException("reference.channel " + reference.channel()
+                + " is not a channel of the run; choose one of " + String.join(", ", names));
+    }
+
+    /** Whether the channels are the red, green and blue of a picture. */
+    @JsonIgnore
+    public boolean isRgb() {
+        return Modality.names(image.modalities()).equals(Modality.RGB);
+    }
+
+    /** The label values with their names. The body is not among them. */
+    public ClassTable classTable() {
+        Map<Integer, String> names = new HashMap<>();
+        for (int k = 0; k < image.classNames().size(); k++) {
+            names.put(image.labels().get(k), image.classNames().get(k));
+        }
+        return new ClassTable(image.labels(), names);
+    }
+
+    /** The name of one of the K {@link #classes}. */
+    public String className(int k) {
+        if (!image.body() || k == 0) {
+            return classTable().name(k);
+        }
+        return k == BodyMask.BODY ? "body" : classTable().name(k - 1);
+    }
+
+    /** The generator's learning rate over the run. */
+    public LearningRate rate() {
+        return new LearningRate(learningRate, DECAY_FROM);
+    }
+
+    /** The discriminators' learning rate, as a function of each site's own answer count. */
+    public LearningRate discriminatorRate() {
+        return new LearningRate(discriminator.learningRate(), DECAY_FROM);
+    }
+
+    /** A U-Net's learning rate: nnU-Net's polynomial decay. */
+    public LearningRate segmentationRate() {
+        return new LearningRate(segmentation.learningRate(), 0, 0.9);
+    }
+
+    /** The side of what the GAN trains on. The paper's generator normalises over its input, so it needs whole images. */
+    public int patchSize() {
+        return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
+    }
+
+    /** The side of what the U-Nets train on. They must recognise organs, and so need more context than the GAN. */
+    public int uNetPatchSize() {
+        return Math.min(image.size(), 2 * patchSize());
+    }
+
+    /** Whether the sites are asked which slices form a volume, so that synthetic cases can be volumes. */
+    public boolean asksForVolumes() {
+        return image.plane() != Plane.NONE && image.sliceSpacing() > 0;
+    }
+
+    /** The distance between the slices of a synthetic volume, in pixels. */
+    public double sliceDistance() {
+        return asksForVolumes() ? image.sliceSpacing() / image.spacing() : 1;
+    }
+
+    /** Images per generator pass: up to 32 (and 32 × 64 × 64 pixels), fewer with a long site code, at least a batch. */
+    public int rowsPerPass() {
+        int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (patchSize() * patchSize()));
+        int maskCopies = generator.kind() == GeneratorKind.TRANSPOSED ? 1 + generator.siteCode() : 1;
+        return Math.max(batchSize, rows / Math.max(1, maskCopies / 4));
+    }
+
+    /** The memory of the generator's network for passes of this many patches, and for one whole image. */
+    public MemoryEstimate generatorMemory(int rows) {
+        int tiles = (image.size() + patchSize() - 1) / patchSize();
+        return generatorNetwork().memory(tiles == 1 ? rows : rows + tiles * tiles, patchSize(), patchSize());
+    }
+
+    /**
+     * Returns the maximum age in steps at which a gradient is still folded, in a run that this many sites have joined.
+     * An async run has about a third as many open batches: by default three per site for up to four sites, to hide
+     * network delay, and one per site in large federations, to keep gradients fresh.
+     */
+    public int allowedStaleness(int sites) {
+        return maxStaleness > 0 ? maxStaleness : Math.min(9 * sites, 3 * sites + 24);
+    }
+
+    /** The size of the synthetic data set, if the sites share this many masks. */
+    public long samples(long masks) {
+        return generator.samples() > 0
+                ? generator.samples()
+                : masks * (generatorNetwork().paints() ? PAINTINGS_PER_MASK : 1);
+    }
+
+    public GeneratorArchitecture generatorNetwork() {
+        return generator
+                .kind()
+                .architecture(
+                        paintedClasses(),
+                        generator.siteCode(),
+                        channels(),
+                        generator.width(),
+                        generator.blocks(),
+                        generator.dropout());
+    }
+
+    public DiscriminatorArchitecture discriminatorNetwork() {
+        return discriminator.kind().architecture(classes(), channels(), discriminator.width(), discriminator.layers());
+    }
+
+    public UNet uNet() {
+        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth());
+    }
+
+    /** The settings for loading images and masks. Flips and rotations are added later, during training. */
+    public DatasetSettings dataset() {
+        return new DatasetSettings(
+                image.size(),
+                image.fit(),
+                image.loadSize(),
+                image.modalities(),
+                image.spacing(),
+                image.plane(),
+                image.body());
+    }
+
+    /** The power of 2 by which the image size must be divisible to fit the three networks. */
+    public int sizeMultiple() {
+        int ofGan = Math.max(
+                generatorNetwork().sizeMultiple(), discriminatorNetwork().sizeMultiple());
+        return Math.max(ofGan, 1 << segmentation.depth());
+    }
+
+    /**
+     * Checks the image settings against each other and against the three networks.
+     *
+     * @throws IllegalArgumentException naming the setting to change
+     */
+    public void requireNetworksFit() {
+        requireSideFits("image.size", dataset().imageSize());
+        requireSideFits("image.patch", patchSize());
+        if (usesReferences()) {
+            require(image.body(), "Reference scans need image.body");
+            requireRange("The number of classes and tissue bands", paintedClasses(), 2, LabelMap.MAX_CLASSES);
+            referenceChannel();
+        }
+    }
+
+    private void requireSideFits(String path, int size) {
+        int divisor = sizeMultiple();
+        int minSize = discriminatorNetwork().minSize();
+        require(
+                size >= 16 && size % divisor == 0,
+                path + " " + size + " does not fit the networks' downsampling; choose a multiple of " + divisor
+                        + ", at least 16");
+        require(
+                size >= minSize,
+                path + " " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
+                        + " which halves it; use fewer, or a size of " + minSize + " or more");
+    }
+
+    private static void requireRange(String path, Number value, long min, long max) {
+        require(
+                value.doubleValue() >= (double) min && value.doubleValue() <= (double) max,
+                path + " " + value + " is out of range; choose " + min + " to " + max);
+    }
+
+    private static void requireRate(String path, double value) {
+        require(value > 0 && value <= 1, path + " " + value + " is out of range; choose above 0, up to 1");
+    }
+
+    private static void requireShare(String path, double value) {
+        require(value >= 0 && value < 1, path + " " + value + " is out of range; choose 0 to below 1");
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** The images and masks that the networks see. */
+    public record ImageSettings(
+            @Help("Width and height of the masks and of the synthetic images, in pixels") int size,
+            @Help("Side of the GAN's training patches, and half that of the U-Nets'; TRANSPOSED uses whole images")
+                    int patch,
+            @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
+                    List<String> channels,
+            @Help("Pixel values in the label files, one per class, background first") List<Integer> labels,
+            @Help("Names of the classes, in the order of the label values") List<String> classNames,
+            @Help("Unions of label values that are also scored, such as core=1+3") List<String> regions,
+            @Help("Plane in which volumes are sliced; NONE for pictures") Plane plane,
+            @Help("Side of one training pixel: mm for volumes, pixels for pictures; 0 leaves it to --image-fit")
+                    double spacing,
+            @Help(
+                            "Distance between the slices of synthetic volumes in mm, for which sites share their slices' order; 0 gives unrelated slices")
+                    double sliceSpacing,
+            @Help("Condition the generator on each slice's body mask, which sites then share") boolean body,
+            @Help(
+                            "Also learn the background from cases in which it hides unlabelled classes; for runs in which no site labels all")
+                    boolean mixedBackground,
+            @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
+            @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
+            @Help("Typical shorter side of the real pictures in pixels, to which the data set is scaled; 0 if unknown")
+                    int sourceSize,
+            @Help("Flips and rotations applied to the training samples") Augmentation symmetry,
+            @Help("Number of random crops per image") int views) {
+
+        public ImageSettings {
+            requireRange("image.size", size, 1, 2048);
+            requireRange("The number of image.channels", channels.size(), 1, Modality.MAX_CHANNELS);
+            channels = channels.stream()
+                    .map(text -> Modality.parse(text).toString())
+                    .toList();
+            long names = channels.stream()
+                    .map(text -> Modality.parse(text).name().toLowerCase(Locale.ROOT))
+                    .distinct()
+                    .count();
+            require(names == channels.size(), "image.channels repeats a name; list each channel once");
+            labels = List.copyOf(labels);
+            requireRange("The number of image.labels", labels.size(), 2, LabelMap.MAX_CLASSES - (body ? 1 : 0));
+            labels.forEach(label -> requireRange("image.labels", label, 0, 0xFFFFFF));
+            require(Set.copyOf(labels).size() == labels.size(), "image.labels repeats a value; list each value once");
+            classNames = List.copyOf(classNames);
+            require(
+                    (classNames.isEmpty() || classNames.size() == labels.size())
+                            && classNames.stream().allMatch(name -> name.matches(NAME)),
+                    "image.classNames must be empty or have one name of up to 60 characters per label value");
+            regions = List.copyOf(regions);
+            for (String region : regions) {
+                require(
+                        region.matches(NAME + "=\\d{1,8}(\\+\\d{1,8}){0,127}") && labels.containsAll(valuesOf(region)),
+                        "image.regions must join values of image.labels under a name, such as core=1+3");
+            }
+            require(spacing == 0 || (spacing >= 1e-4 && spacing <= 1000), "image.spacing must be 0, or 0.0001 to 1000");
+            requireRange("image.patch", patch, 16, 2048);
+            require(
+                    sliceSpacing == 0 || SlicePosition.isSpacing(sliceSpacing),
+                    "image.sliceSpacing must be 0, or 0.0001 to 1000");
+            requireRange("image.loadSize", loadSize, 0, 8192);
+            requireRange("image.sourceSize", sourceSize, 0, 65_536);
+            requireRange("image.views", views, 1, 1024);
+        }
+
+        public List<Modality> modalities() {
+            return channels.stream().map(Modality::parse).toList();
+        }
+
+        /** The label values of each region, by name. */
+        public Map<String, List<Integer>> regionValues() {
+            Map<String, List<Integer>> values = new LinkedHashMap<>();
+            regions.forEach(region -> values.put(region.substring(0, region.indexOf('=')), valuesOf(region)));
+            return values;
+        }
+
+        private static List<Integer> valuesOf(String region) {
+            return Stream.of(region.substring(region.indexOf('=') + 1).split("\\+"))
+                    .map(Integer::valueOf)
+                    .toList();
+        }
+
+        /** The side of one training pixel in pixels of the real pictures; 1 if that is unknown. Not for volumes. */
+        public double sourcePixels() {
+            int scaledSide = fit == Fit.RESIZE ? size : loadSize;
+            return spacing > 0 ? spacing : sourceSize > 0 && scaledSide > 0 ? (double) sourceSize / scaledSide : 1;
+        }
+    }
+
+    /** Identifies the centre's reference scans. Both settings are empty in a run without them. */
+    public record ReferenceSettings(
+            @Help("Channel that the scans in --reference resemble") String channel,
+            @Help("SHA-256 of the reference scans' voxels and spacings") String checksum) {
+
+        public ReferenceSettings {
+            require(channel.matches("[\\w+.*-]{0,40}"), "reference.channel must be the name of a channel, such as T1");
+            require(checksum.matches("([0-9a-f]{64})?"), "reference.checksum must be empty or a SHA-256 hash");
+        }
+    }
+
+    /** Settings of the central generator and the synthetic data set. */
+    public record GeneratorSettings(
+            @Help("Number of feature maps in the generator's first convolution") int width,
+            @Help("Number of blocks at the generator's lowest resolution") int blocks,
+            @Help("Dropout rate in the generator's blocks") double dropout,
+            @Help("Generator architecture") GeneratorKind kind,
+            @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
+            @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
+            @Help(
+                            "Number of pictures or slices in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
+                    int samples,
+            @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
+
+        public GeneratorSettings {
+            requireRange("generator.width", width, 1, 256);
+            requireRange("generator.blocks", blocks, 1, 32);
+            requireShare("generator.dropout", dropout);
+            requireRange("generator.siteCode", siteCode, 0, 64);
+            requireShare("generator.averaging", averaging);
+            requireRange("generator.samples", samples, 0, 10_000_000);
+        }
+    }
+
+    /** Settings shared by all sites' discriminators. */
+    public record DiscriminatorSettings(
+            @Help("Discriminator architecture and output type") DiscriminatorKind kind,
+            @Help("Number of feature maps in the discriminator's first convolution") int width,
+            @Help("Number of strided convolutions in a PATCH discriminator") int layers,
+            @Help("Learning rate of the discriminators; sites use at least 0.0001") double learningRate,
+            @Help("Augment all discriminator inputs to reduce overfitting") boolean augmented) {
+
+        public DiscriminatorSettings {
+            requireRange("discriminator.width", width, 1, 256);
+            requireRange("discriminator.layers", layers, 1, 8);
+            requireRate("discriminator.learningRate", learningRate);
+        }
+    }
+
+    /** Settings of the U-Net trained on the synthetic data set, and of the baseline U-Nets. */
+    public record SegmentationSettings(
+            @Help("Number of U-Net training steps") long steps,
+            @Help("Number of samples per U-Net training step") int batchSize,
+            @Help("Number of feature maps in the U-Net's top level") int width,
+            @Help("Number of downsampling stages in the U-Net") int depth,
+            @Help("Learning rate of the U-Net") double learningRate,
+            @Help("U-Net augmentation: strong, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
+                    String augmentation) {
+
+        public SegmentationSettings {
+            requireRange("segmentation.steps", steps, 1, MAX_STEPS);
+            requireRange("segmentation.batchSize", batchSize, 1, 4096);
+            requireRange("segmentation.width", width, 1, 256);
+            requireRange("segmentation.depth", depth, 1, 8);
+            requireRate("segmentation.learningRate", learningRate);
+            require(
+                    augmentation.matches("[\\w=@.,+ -]{1,400}"),
+                    "segmentation.augmentation is not a list of augmentations; choose strong or none");
+        }
+    }
+
+    /** The help text of a setting, for its flag and docs/settings.md. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Help {
+        String value();
+    }
+}

@@ -1,0 +1,67 @@
+package org.asyndgan.protocol;
+
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.mask.MaskComparison;
+
+/**
+ * The provenance of a synthetic data set, for its data card.
+ *
+ * @param shares one entry for each site that the generator was trained with, at least 1; largest first, without names
+ * @param sitesWithoutAlarm number of sites whose copy check was on throughout the run and raised no alarm
+ * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
+ * @param privacy the bound for all of the generator's training, including its initial weights; empty if absent
+ * @param initialWeights provenance of the initial weights; empty if they were random
+ * @param withdrawals the sites that are left out by their own decision, earliest first
+ * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
+ * @param masks how the new masks compare with the real ones
+ */
+public record SampleOrigin(
+        long seed,
+        List<SiteShare> shares,
+        int sitesWithoutAlarm,
+        int sitesWithAlarm,
+        Optional<PrivacyStatement> privacy,
+        Optional<WeightsOrigin> initialWeights,
+        List<Withdrawal> withdrawals,
+        int revision,
+        MaskComparison masks) {
+
+    public SampleOrigin {
+        shares = List.copyOf(shares);
+        withdrawals = List.copyOf(withdrawals);
+        int sites = shares.size();
+        if (sites < 1) {
+            throw new IllegalArgumentException("Samples come from " + sites + " sites; there must be at least 1");
+        }
+        if (sitesWithoutAlarm < 0 || sitesWithAlarm < 0 || sitesWithAlarm > sites - sitesWithoutAlarm) {
+            throw new IllegalArgumentException("Samples come from " + sites + " sites, but the copy check counts are "
+                    + sitesWithoutAlarm + " and " + sitesWithAlarm);
+        }
+        if (privacy.isPresent()
+                && initialWeights.filter(origin -> origin.privacy().isEmpty()).isPresent()) {
+            throw new IllegalArgumentException("Samples state a privacy bound, but their initial weights have none");
+        }
+    }
+
+    public int sites() {
+        return shares.size();
+    }
+
+    /** Describes the result of the sites' copy checks, for data cards and reports. */
+    public String copyCheck() {
+        int sites = sites();
+        int off = sites - sitesWithoutAlarm - sitesWithAlarm;
+        if (off == sites) {
+            return "No site compared the synthetic images with its real ones throughout the training.";
+        }
+        String ofSites = " of " + sites + (sites == 1 ? " site" : " sites");
+        String result = sitesWithAlarm == 0
+                ? "The copy check ran at " + sitesWithoutAlarm + ofSites + " and raised no alarm."
+                : "The copy check raised an ALARM (" + ErrorCode.COPY_ALARM + ") at " + sitesWithAlarm + ofSites
+                        + " and none at " + sitesWithoutAlarm
+                        + ": the synthetic images may contain copies of real ones.";
+        return result + (off == 0 ? "" : " At " + off + " it was off for all or part of the run.");
+    }
+}

@@ -1,0 +1,60 @@
+package org.asyndgan.protocol;
+
+import java.util.Optional;
+
+/**
+ * A site's state in a run and, once it has joined, a summary of its data. A joining site sends it after its masks.
+ *
+ * @param session a random id, regenerated whenever the site's worker starts
+ * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
+ * @param copyCheck the status of the copy check since the site last joined
+ * @param privacy the differential privacy of its discriminator, if any
+ * @param statistics of a joined site, unless it withholds them; never with {@code privacy}
+ */
+public record SiteManifest(
+        SiteId site,
+        String session,
+        Participation participation,
+        int images,
+        int masks,
+        CopyCheckStatus copyCheck,
+        Optional<PrivacyStatement> privacy,
+        ClassStatistics statistics) {
+
+    public SiteManifest {
+        boolean isStateOnly = images == 0 && masks == 0 && !participation.is(ParticipationState.JOINED);
+        if (!isStateOnly && (images < 1 || masks < images)) {
+            throw new IllegalArgumentException("Site " + site + " claims " + images + " images and " + masks
+                    + " masks; it needs at least 1 image, and at least one mask per image");
+        }
+        if (images < ClassStatistics.MIN_PATIENTS && !statistics.equals(ClassStatistics.NONE)) {
+            throw new IllegalArgumentException("Site " + site + " has class statistics of only " + images + " images");
+        }
+        if (privacy.isPresent() && !statistics.equals(ClassStatistics.NONE)) {
+            throw new IllegalArgumentException(
+                    "Site " + site + " claims differential privacy, which does not cover its class statistics");
+        }
+    }
+
+    /** Creates a manifest without class statistics. */
+    public SiteManifest(
+            SiteId site,
+            String session,
+            Participation participation,
+            int images,
+            int masks,
+            CopyCheckStatus copyCheck,
+            Optional<PrivacyStatement> privacy) {
+        this(site, session, participation, images, masks, copyCheck, privacy, ClassStatistics.NONE);
+    }
+
+    /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */
+    public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
+        return new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.OFF, Optional.empty());
+    }
+
+    /** Whether only {@link #participation} is meaningful; the other values of earlier manifests then still apply. */
+    public boolean isStateOnly() {
+        return images == 0;
+    }
+}

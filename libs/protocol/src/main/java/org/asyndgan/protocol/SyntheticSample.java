@@ -1,0 +1,53 @@
+package org.asyndgan.protocol;
+
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * One sample (mask and synthetic image) of the synthetic data set.
+ *
+ * @param generatedBy the weights that generated it
+ * @param id a random id with no meaning outside the run
+ * @param index position in the data set, from 0
+ * @param count number of samples in the data set
+ * @param slice position in its volume, whose slices are consecutive samples; 0 starts a case, as every picture does
+ * @param labels the run's classes, without the body
+ * @param image in [-1, 1], shape [C, H, W]
+ * @param origin provenance, identical for all samples of a data set
+ */
+public record SyntheticSample(
+        GeneratorVersion generatedBy,
+        String id,
+        int index,
+        int count,
+        int slice,
+        LabelMap labels,
+        FloatTensor image,
+        SampleOrigin origin) {
+
+    public SyntheticSample {
+        if (index < 0 || index >= count) {
+            throw new IllegalArgumentException("Sample " + index + " is out of range for data set size " + count);
+        }
+        if (slice < 0 || slice > index) {
+            throw new IllegalArgumentException("Sample " + index + " cannot be slice " + slice + " of a volume");
+        }
+    }
+
+    /** Creates a sample whose id follows from the origin's seed and the index. */
+    public static SyntheticSample of(
+            GeneratorVersion generatedBy, int index, int count, int slice, TrainingSample sample, SampleOrigin origin) {
+        SplittableRandom random =
+                new Seed(origin.seed()).at("release").at("id").at(index).random();
+        String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
+        return new SyntheticSample(generatedBy, id, index, count, slice, sample.labels(), sample.image(), origin);
+    }
+
+    /** The image and mask as a training sample. */
+    public TrainingSample toTrainingSample() {
+        return new TrainingSample(image, labels);
+    }
+}

@@ -1,0 +1,97 @@
+package org.asyndgan.runtime;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.asyndgan.kafka.Resources;
+import org.asyndgan.kafka.link.LossyOutbox;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.setting.WorkerProperties;
+import org.asyndgan.runtime.telemetry.Telemetry;
+import org.asyndgan.runtime.telemetry.WorkerHealth;
+
+/** The resources of a {@link RunTask}, valid until the task ends or the connection is lost. */
+public final class RunContext implements AutoCloseable {
+
+    private final String kind;
+    private final Optional<SiteId> site;
+    private final RunSettings run;
+    private final LinkSettings link;
+    private final WorkerProperties properties;
+    private final Telemetry local;
+    private final StopSignal stop;
+    private final Resources resources = new Resources();
+    private Telemetry telemetry;
+
+    RunContext(
+            String kind,
+            Optional<SiteId> site,
+            RunSettings run,
+            LinkSettings link,
+            WorkerProperties properties,
+            Telemetry local,
+            StopSignal stop) {
+        this.kind = kind;
+        this.site = site;
+        this.run = run;
+        this.link = link;
+        this.properties = properties;
+        this.local = local;
+        this.stop = stop;
+    }
+
+    public RunSettings run() {
+        return run;
+    }
+
+    public LinkSettings link() {
+        return link;
+    }
+
+    /** The worker's folder for this run; see {@link StateFolder#open}. */
+    public Path state() {
+        String worker = site.map(name -> "site-" + name).orElse(kind);
+        return StateFolder.open(properties.stateOf(run, worker), run);
+    }
+
+    /** Returns telemetry that publishes to the site's event topic, or to the centre's if this is not a site. */
+    public Telemetry telemetry() {
+        if (telemetry == null) {
+            LossyOutbox<RunEvent> outbox =
+                    own(site.isPresent() ? LossyOutbox.events(link, run, site.get()) : LossyOutbox.events(link, run));
+            telemetry = local.publishingAs(site.map(RunEvent::sourceOf).orElse(kind), outbox::send);
+        }
+        return telemetry;
+    }
+
+    public WorkerHealth health() {
+        return local.health();
+    }
+
+    /** Registers a resource to be closed with this context, in reverse order of registration. */
+    public <T extends AutoCloseable> T own(T resource) {
+        return resources.add(resource);
+    }
+
+    /**
+     * Aborts the worker with exit code 0 if a stop was requested; {@link RunTask#stop} is not called. Use it in long
+     * operations that the next start repeats, such as recovery.
+     */
+    public void checkStop() {
+        if (stop.isRequested()) {
+            throw new Stopped();
+        }
+    }
+
+    @Override
+    public void close() {
+        resources.close();
+    }
+
+    static final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+    }
+}

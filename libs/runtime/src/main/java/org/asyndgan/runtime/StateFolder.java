@@ -1,0 +1,55 @@
+package org.asyndgan.runtime;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.protocol.RunSettings;
+
+/** The folder that holds one worker's state for one run. */
+public final class StateFolder {
+
+    private StateFolder() {}
+
+    /**
+     * Creates the folder with owner-only permissions and saves the run's settings as {@code run.json}. Later calls only
+     * compare the settings, so they succeed on a full disk.
+     *
+     * @throws CodedException ADG-511 if it cannot be written, ADG-507 if it was created for other settings
+     */
+    public static Path open(Path folder, RunSettings run) {
+        Path file = folder.resolve("run.json");
+        try {
+            if (!Files.exists(file)) {
+                FolderTree.createPrivate(folder);
+                AtomicFile.write(file, written -> Files.writeString(written, run.toJson()));
+            }
+            if (!matches(file, run)) {
+                throw new CodedException(
+                        ErrorCode.RUN_NAME_REUSED,
+                        "Run " + run.name() + " has settings that differ from " + file
+                                + ", but a run's settings are immutable."
+                                + " If the name was reused for a new run, move or delete that folder.");
+            }
+            return folder;
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.STATE_FOLDER_UNUSABLE,
+                    "The folder " + folder + " cannot be written (" + FileErrors.reason(e)
+                            + "). Set --state to a writable folder.",
+                    e);
+        }
+    }
+
+    private static boolean matches(Path file, RunSettings run) throws IOException {
+        try {
+            return RunSettings.fromJson(Files.readString(file)).equals(run);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package org.asyndgan.runtime.checkpoint;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.network.Parameters;
+import org.asyndgan.nn.network.SafeTensors;
+import org.asyndgan.nn.network.StateDictionary;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.WeightsOrigin;
+
+/**
+ * A trained network as a safetensors file with PyTorch's tensor names and layouts. The metadata includes the run file,
+ * so the file is self-contained.
+ */
+public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> metadata) {
+
+    private static final String NETWORK = "network";
+    private static final String RUN = "run";
+    private static final String ORIGIN = "origin";
+    private static final String ORIGIN_CHECKSUM = "origin-checksum";
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .build();
+
+    /**
+     * Captures the current values of a network's parameters.
+     *
+     * @param network {@code generator}, {@code discriminator} or {@code segmentation}
+     */
+    public static NetworkFile of(String network, RunSettings run, Parameters parameters, Map<String, String> more) {
+        Map<String, String> metadata = new TreeMap<>(more);
+        metadata.putAll(Map.of("format", "pt", NETWORK, network, RUN, run.toJson()));
+        return new NetworkFile(StateDictionary.of(parameters), metadata);
+    }
+
+    /** Returns a copy that records the provenance of its tensors. */
+    public NetworkFile withOrigin(WeightsOrigin origin) {
+        Map<String, String> more = new TreeMap<>(metadata);
+        more.put(ORIGIN, JSON.valueToTree(origin).toString());
+        more.put(ORIGIN_CHECKSUM, checksum());
+        return new NetworkFile(tensors, more);
+    }
+
+    /**
+     * Returns the origin recorded in the file, or {@link WeightsOrigin#UNKNOWN}.
+     *
+     * <p>The origin is also unknown if another program has changed the tensors and kept the metadata. The checksum
+     * detects such an accident, not a forgery.
+     */
+    public WeightsOrigin origin() {
+        if (!metadata.containsKey(ORIGIN) || !checksum().equals(metadata.get(ORIGIN_CHECKSUM))) {
+            return WeightsOrigin.UNKNOWN;
+        }
+        try {
+            return Objects.requireNonNullElse(
+                    JSON.readValue(metadata.get(ORIGIN), WeightsOrigin.class), WeightsOrigin.UNKNOWN);
+        } catch (JsonProcessingException e) {
+            return WeightsOrigin.UNKNOWN;
+        }
+    }
+
+    private String checksum() {
+        CRC32C checksum = new CRC32C();
+        for (FloatTensor tensor : new TreeMap<>(tensors).values()) {
+            ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * tensor.size());
+            bytes.asFloatBuffer().put(tensor.buffer());
+            checksum.update(bytes);
+        }
+        return Long.toHexString(checksum.getValue());
+    }
+
+    /** Reads any safetensors file, including those written by other programs. */
+    public static NetworkFile read(Path file) throws IOException {
+        return new NetworkFile(SafeTensors.read(file), SafeTensors.open(file).metadata());
+    }
+
+    /** Writes the file atomically. */
+    public void writeTo(Path file) throws IOException {
+        AtomicFile.write(file, fresh -> SafeTensors.write(fresh, tensors, metadata));
+    }
+
+    /** The settings of the run that trained the network; empty if the metadata has no valid run file. */
+    public Optional<RunSettings> run() {
+        try {
+            return Optional.ofNullable(metadata.get(RUN)).map(RunSettings::fromJson);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The network's settings by path, such as {@code generator.width}; empty without a run file. */
+    public Map<String, Object> networkSettings() {
+        Map<String, Object> settings =
+                new TreeMap<>(run().map(RunSettings::values).orElse(Map.of()));
+        String prefix = metadata.get(NETWORK) + ".";
+        settings.keySet().removeIf(path -> !path.startsWith(prefix) && !path.matches("image\\.(channels|labels|body)"));
+        return settings;
+    }
+}

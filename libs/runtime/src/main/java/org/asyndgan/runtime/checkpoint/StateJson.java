@@ -1,0 +1,36 @@
+package org.asyndgan.runtime.checkpoint;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+/** Converts a snapshot's state to and from JSON. All components of a record are required. */
+public final class StateJson {
+
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .build();
+
+    private StateJson() {}
+
+    /** Serialises a state; throws {@link IllegalArgumentException} if JSON cannot represent its type. */
+    public static String write(Object state) {
+        try {
+            return JSON.writeValueAsString(state);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(state.getClass() + " cannot be written as JSON", e);
+        }
+    }
+
+    /** Parses a state; throws {@link SnapshotException} (ADG-305) if the JSON describes another type. */
+    public static <S> S read(String json, Class<S> state) {
+        try {
+            return JSON.readValue(json, state);
+        } catch (JsonProcessingException e) {
+            throw SnapshotFile.otherVersion("its state has different fields", e);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package org.asyndgan.runtime.page;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+
+/** Renders images and masks as PNG files, with one palette for all pages and reports. */
+public enum Drawing {
+    /** The image alone. Channels that are not RGB are grey tiles side by side. */
+    IMAGE,
+    /** The mask on a black background. */
+    MASK,
+    /** The mask on a transparent background, repeated per tile, for display on top of the image. */
+    OVERLAY;
+
+    private static final int OPAQUE = 0xFF000000;
+    private static final int ORANGE = 0xE69F00;
+    private static final int SKY_BLUE = 0x56B4E9;
+    private static final int GREEN = 0x009E73;
+    private static final int VERMILION = 0xD55E00;
+
+    /** The colour-blind-safe palette of Okabe and Ito, brightest colours first. */
+    private static final int[] COLOURS = {ORANGE, SKY_BLUE, GREEN, 0xF0E442, 0xCC79A7, VERMILION, 0x0072B2};
+
+    /** Returns the 24-bit RGB colour of each class. Class 0, the background, is black. */
+    public static int[] colours(int classes) {
+        int[] colours = new int[classes];
+        for (int label = 1; label < classes; label++) {
+            colours[label] = colour(label);
+        }
+        return colours;
+    }
+
+    /** Looks up a constant by name, ignoring case. */
+    public static Optional<Drawing> of(String kind) {
+        return Stream.of(values())
+                .filter(drawing -> drawing.name().equalsIgnoreCase(kind))
+                .findFirst();
+    }
+
+    /** Returns the number of tiles in the picture of an image: one per channel, unless the channels are RGB. */
+    public static int tiles(int channels, boolean isRgb) {
+        return isRgb && channels == 3 ? 1 : channels;
+    }
+
+    /** Renders this view of a mask and its image, [C, H, W] in [-1, 1]. */
+    public byte[] png(LabelMap labels, FloatTensor image, boolean isRgb) {
+        return switch (this) {
+            case IMAGE -> image(image, isRgb);
+            case MASK -> mask(labels);
+            case OVERLAY -> mask(labels, tiles(image.dim(0), isRgb), 0);
+        };
+    }
+
+    /** Renders an image with values in [-1, 1] and shape [C, H, W]. */
+    public static byte[] image(FloatTensor image, boolean isRgb) {
+        return render(image.dim(2), image.dim(1), tiles(image.dim(0), isRgb), shown(image, isRgb));
+    }
+
+    /** Renders a mask on a black background. */
+    public static byte[] mask(LabelMap labels) {
+        return mask(labels, 1, OPAQUE);
+    }
+
+    private static byte[] mask(LabelMap labels, int tiles, int background) {
+        return render(
+                labels.width(),
+                labels.height(),
+                tiles,
+                (tile, p) -> labels.at(p) == 0 ? background : OPAQUE | colour(labels.at(p)));
+    }
+
+    /** Tints the target classes on every tile: true positives green, false negatives orange, false positives blue. */
+    public static byte[] segmentation(
+            FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
+        IntBinaryOperator shown = shown(image, isRgb);
+        return render(truth.width(), truth.height(), tiles(image.dim(0), isRgb), (tile, p) -> {
+            int pixel = shown.applyAsInt(tile, p);
+            boolean isTarget = target.contains(truth.at(p));
+            if (target.contains(prediction.at(p))) {
+                return tint(pixel, isTarget ? GREEN : SKY_BLUE);
+            }
+            return isTarget ? tint(pixel, VERMILION) : pixel;
+        });
+    }
+
+    private static int colour(int label) {
+        return COLOURS[(label - 1) % COLOURS.length];
+    }
+
+    /** Returns the ARGB colour by tile and position. */
+    private static IntBinaryOperator shown(FloatTensor image, boolean isRgb) {
+        byte[] pixels = EightBit.encode(image);
+        int channels = image.dim(0);
+        int plane = pixels.length / channels;
+        int stride = tiles(channels, isRgb) == channels ? 0 : plane;
+        return (tile, p) -> OPAQUE
+                | ((pixels[tile * plane + p] & 0xFF) << 16)
+                | ((pixels[tile * plane + stride + p] & 0xFF) << 8)
+                | (pixels[tile * plane + 2 * stride + p] & 0xFF);
+    }
+
+    /** Blends a colour over a pixel at 60 % opacity. */
+    private static int tint(int pixel, int colour) {
+        int blend = OPAQUE;
+        for (int shift = 0; shift <= 16; shift += 8) {
+            blend |= ((2 * ((pixel >> shift) & 0xFF) + 3 * ((colour >> shift) & 0xFF)) / 5) << shift;
+        }
+        return blend;
+    }
+
+    private static byte[] render(int width, int height, int tiles, IntBinaryOperator argbAt) {
+        BufferedImage image = new BufferedImage(tiles * width, height, BufferedImage.TYPE_INT_ARGB);
+        for (int p = 0; p < width * height; p++) {
+            for (int tile = 0; tile < tiles; tile++) {
+                image.setRGB(tile * width + p % width, p / width, argbAt.applyAsInt(tile, p));
+            }
+        }
+        try (ByteArrayOutputStream png = new ByteArrayOutputStream()) {
+            ImageIO.setUseCache(false);
+            ImageIO.write(image, "png", png);
+            return png.toByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot encode a PNG in memory", e);
+        }
+    }
+}

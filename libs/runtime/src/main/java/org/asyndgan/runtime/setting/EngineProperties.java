@@ -1,0 +1,26 @@
+package org.asyndgan.runtime.setting;
+
+import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.core.bind.annotation.Bindable;
+import org.asyndgan.nn.backend.Engine;
+
+/**
+ * The compute backend of a worker. A replay must use the same backend.
+ *
+ * @param backend {@code nd4j}, or {@code torch} if its module is on the class path
+ * @param device {@code cpu} or {@code cuda}; applies only to torch
+ */
+@Introspected
+@ConfigurationProperties("asyndgan.engine")
+public record EngineProperties(
+        @Bindable(defaultValue = "nd4j") String backend, @Bindable(defaultValue = "cpu") String device) {
+
+    /** Selects this backend for the process; 0 threads keeps the default. Call it before opening a network. */
+    public void activate(int threads) {
+        Engine.use(backend, device);
+        if (threads > 0) {
+            Engine.useThreads(threads);
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package org.asyndgan.runtime.telemetry;
+
+import io.micrometer.core.instrument.Tags;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.asyndgan.protocol.EventData;
+import org.asyndgan.protocol.RunEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** Routes events to the log, meters, health and Kafka, as defined by their {@link EventType}. Not thread-safe. */
+@Singleton
+public final class Telemetry {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    private static final String STEP = "step";
+
+    private final String source;
+    private final Consumer<RunEvent> outbox;
+    private final Meters meters;
+    private final WorkerHealth health;
+    private final Map<EventType, Long> counts = new HashMap<>();
+    private long published;
+    private long step;
+    private boolean hasStep;
+
+    /** Creates the process-wide instance, which publishes nothing. */
+    @Inject
+    Telemetry(Meters meters, WorkerHealth health) {
+        this("", event -> {}, meters, health);
+    }
+
+    public Telemetry(String source, Consumer<RunEvent> outbox, Meters meters, WorkerHealth health) {
+        this.source = source;
+        this.outbox = outbox;
+        this.meters = meters;
+        this.health = health;
+    }
+
+    /** Returns an instance that publishes as {@code generator}, {@code segmenter} or {@code site/NAME}. */
+    public Telemetry publishingAs(String name, Consumer<RunEvent> target) {
+        return new Telemetry(name, target, meters, health);
+    }
+
+    public WorkerHealth health() {
+        return health;
+    }
+
+    /** Creates an event, which takes effect with {@link Event#emit}. */
+    public Event event(EventType type) {
+        return hasStep ? new Event(type).step(step) : new Event(type);
+    }
+
+    /** The number of events that were handed to the outbox. */
+    public long published() {
+        return published;
+    }
+
+    /** One event with its fields. */
+    public final class Event {
+
+        private final EventType type;
+        private final Map<String, Object> fields = new LinkedHashMap<>();
+        private final Map<String, Double> numbers = new HashMap<>();
+        private final List<String> publicFields = new ArrayList<>();
+        private EventData data = EventData.NONE;
+
+        private Event(EventType type) {
+            this.type = type;
+        }
+
+        /** Sets the field {@code step} of this event and of later ones. */
+        public Event step(long now) {
+            step = now;
+            hasStep = true;
+            return local(STEP, now);
+        }
+
+        /** Sets what the programs of other parties read. */
+        public Event data(EventData content) {
+            data = content;
+            return this;
+        }
+
+        /** Adds a field for the log, health texts, meters and the published text. */
+        public Event with(String field, Object value) {
+            if (value instanceof Number number) {
+                numbers.put(field, number.doubleValue());
+            }
+            publicFields.add(field);
+            return local(field, value);
+        }
+
+        /** Adds the number if there is one. */
+        public Event with(String field, OptionalDouble value) {
+            return value.isPresent() ? with(field, value.getAsDouble()) : this;
+        }
+
+        /** Adds a field for the log, health texts and labels only. It is never published or used as a meter value. */
+        public Event local(String field, Object value) {
+            fields.put(field, value);
+            return this;
+        }
+
+        public void emit() {
+            long count = counts.merge(type, 1L, Long::sum);
+            type.effects.forEach(effect -> effect.apply(this, meters, health));
+            if (LOG.isEnabledForLevel(type.level) && (count == 1 || count % type.logEvery == 0)) {
+                LoggingEventBuilder line = LOG.atLevel(type.level);
+                for (String field : fields.keySet()) {
+                    line = line.addKeyValue(field, text(field));
+                }
+                line.log(Character.toUpperCase(type.name.charAt(0)) + type.name.substring(1));
+            }
+            if (type.isPublished && (count == 1 || count % type.publishEvery == 0)) {
+                published++;
+                outbox.accept(new RunEvent(source, Instant.now(), step, type.hasText ? publicText() : "", data));
+            }
+        }
+
+        private String publicText() {
+            StringBuilder line = new StringBuilder(type.name + (step > 0 ? " at step " + step : ""));
+            publicFields.forEach(field -> line.append(", " + field + " " + text(field)));
+            return line.toString();
+        }
+
+        Optional<Double> number(String field) {
+            return field.equals(STEP)
+                    ? Optional.of(numbers.getOrDefault(STEP, (double) step))
+                    : Optional.ofNullable(numbers.get(field));
+        }
+
+        Tags tags(String... labels) {
+            Tags tags = Tags.empty();
+            for (String label : labels) {
+                String[] parts = label.split("=", 2);
+                tags = tags.and(parts[0], parts.length == 2 ? parts[1] : text(label));
+            }
+            return tags;
+        }
+
+        String fill(String template) {
+            return PLACEHOLDER.matcher(template).replaceAll(field -> Matcher.quoteReplacement(text(field.group(1))));
+        }
+
+        /** Removes control characters, so that text from another party cannot forge a log line. */
+        private String text(String field) {
+            Object value = fields.getOrDefault(field, field.equals(STEP) ? "0" : "");
+            return value instanceof Double number
+                    ? String.format(Locale.ROOT, "%.4g", number)
+                    : value.toString().replaceAll("\\p{Cc}", " ");
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Worker observability: log lines, {@code /prometheus}, {@code /health} and events on Kafka.
+ *
+ * <p>Each worker has a table of {@link org.asyndgan.runtime.telemetry.EventType}s, from which {@link
+ * org.asyndgan.runtime.telemetry.Telemetry} produces all four. Training never depends on them.
+ */
+package org.asyndgan.runtime.telemetry;

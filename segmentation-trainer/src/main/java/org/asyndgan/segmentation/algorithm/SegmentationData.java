@@ -1,0 +1,112 @@
+package org.asyndgan.segmentation.algorithm;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * The real samples of some sites at a run's scale. Maps are keyed by site and omit sites without samples.
+ * The lists decode a sample at each access.
+ *
+ * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
+ * @param validationBySite samples for model selection; empty unless a manifest lists some
+ * @param examples tiles of the test images, for pictures in reports; scores come from a {@link TestSet}
+ * @param trainingHash a hash of the training images; never published
+ */
+public record SegmentationData(
+        Map<String, List<TrainingSample>> trainingBySite,
+        Map<String, List<TrainingSample>> validationBySite,
+        Map<String, List<TrainingSample>> examples,
+        String trainingHash) {
+
+    /**
+     * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn}.
+     *
+     * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if no test case has any foreground
+     */
+    public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
+        DatasetSettings settings = run.with("image.body", false).dataset();
+        Map<String, List<TrainingSample>> training = new TreeMap<>();
+        Map<String, List<TrainingSample>> examples = new TreeMap<>();
+        Map<String, List<TrainingSample>> validation = new TreeMap<>();
+        List<String> hashes = new ArrayList<>();
+        for (SiteFolder site : sites) {
+            SiteDataset data = SiteDataset.load(used(site, toTrainOn), run.classTable(), settings);
+            validation.put(site.name(), data.validationSamples());
+            examples.put(site.name(), data.testSamples());
+            if (data.trainSize() > 0) {
+                training.put(site.name(), windows(run, data));
+                hashes.add(data.fingerprint());
+            }
+        }
+        validation.values().removeIf(List::isEmpty);
+        examples.values().removeIf(List::isEmpty);
+        if (examples.values().stream().flatMap(List::stream).noneMatch(TrainingSample::hasForeground)) {
+            throw new DatasetException(
+                    ErrorCode.LABELS_UNUSABLE,
+                    "The labels of the test images of " + String.join(", ", examples.keySet())
+                            + " contain only background and cannot be scored. At least one must contain foreground."
+                            + " Change the split or, in a cross-validation, use fewer --folds.");
+        }
+        return new SegmentationData(training, validation, examples, Integer.toHexString(hashes.hashCode()));
+    }
+
+    private static SiteFolder used(SiteFolder site, Collection<String> toTrainOn) {
+        return toTrainOn.contains(site.name()) ? site : site.only(Set.of(Split.VALIDATION, Split.TEST));
+    }
+
+    /** The same crops as a simulated site's discriminator sees, so that neither has more of the real images. */
+    private static List<TrainingSample> windows(RunSettings run, SiteDataset site) {
+        Seed seed = new Seed(run.seed()).at(site.site()).at("windows");
+        int views = run.image().views();
+        return new LazyList<>(site.trainSize() * views, i -> site.sample(
+                        i / views,
+                        seed.at((long) site.firstSlice(i / views) * views + i % views)
+                                .value())
+                .inEightBits());
+    }
+
+    /** Estimates from picture headers the heap that {@link #load} needs: all images plus the largest case's buffers. */
+    public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
+        long kept = 0;
+        long reading = 0;
+        for (SiteFolder site : sites) {
+            CaseMemory memory = CaseMemory.of(used(site, toTrainOn), run.dataset());
+            kept += memory.kept();
+            reading = Math.max(reading, memory.reading());
+        }
+        return kept + reading;
+    }
+
+    /** The validation samples of all sites, ordered by site name. */
+    public List<TrainingSample> validation() {
+        return LazyList.concat(validationBySite.values());
+    }
+
+    public List<TrainingSample> validation(String site) {
+        return validationBySite.getOrDefault(site, List.of());
+    }
+
+    /** The training samples of all sites, ordered by site name. */
+    public List<TrainingSample> training() {
+        return LazyList.concat(trainingBySite.values());
+    }
+
+    public List<TrainingSample> training(String site) {
+        return trainingBySite.getOrDefault(site, List.of());
+    }
+}

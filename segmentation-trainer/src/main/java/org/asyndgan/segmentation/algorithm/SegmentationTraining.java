@@ -1,0 +1,314 @@
+package org.asyndgan.segmentation.algorithm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Prefetcher;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.device.DeviceTraining;
+import org.asyndgan.nn.loss.DiceCeLoss;
+import org.asyndgan.nn.loss.MarginalLoss;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.nn.network.Parameters;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.segmentation.algorithm.TrainingSequence.DevicePatch;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
+
+/**
+ * Trains and scores one U-Net, using Adam and cross-entropy plus Dice loss.
+ *
+ * <p>All U-Nets of a run start from the same weights and take the same number of steps, so their scores differ only by
+ * their training data. Samples are reshuffled in each epoch, and the same samples give bit-identical results. Images
+ * are [C, H, W] in [-1, 1]. Not thread-safe.
+ */
+public final class SegmentationTraining implements AutoCloseable {
+
+    private static final int VALIDATE_EVERY = 50;
+    private static final String BEST_WEIGHTS = "best-weights";
+
+    private final RunSettings run;
+    private final Network network;
+    private final Optimizer optimizer;
+    private final List<TrainingSample> validation;
+    private int sampleCount;
+    private Prefetcher<TrainingSample> hostPatches;
+    private Prefetcher<DevicePatch> devicePatches;
+    private long step;
+    private OptionalDouble validationDice = OptionalDouble.empty();
+    private long bestStep;
+    private double bestDice = -1;
+    private float[] bestWeights = {};
+
+    /**
+     * Opens the run's U-Net; call {@link #learnFrom} before the first step.
+     *
+     * @param validation real samples that are scored every 50 steps and after the last step. Training ends with the
+     *     best-scoring weights, or with the last weights if no validation sample has any foreground
+     */
+    public SegmentationTraining(RunSettings run, List<TrainingSample> validation) {
+        this(
+                run,
+                validation,
+                run.uNet().open(new Seed(run.seed()).at("unet weights").value()),
+                parameters -> new Adam(parameters, AdamSettings.SUPERVISED));
+    }
+
+    SegmentationTraining(
+            RunSettings run,
+            List<TrainingSample> validation,
+            Network network,
+            Function<Parameters, Optimizer> optimizer) {
+        this.run = run;
+        this.network = network;
+        this.optimizer = optimizer.apply(network.parameters());
+        this.validation = validation.stream().anyMatch(TrainingSample::hasForeground) ? tiles(validation) : List.of();
+    }
+
+    /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
+    private List<TrainingSample> tiles(List<TrainingSample> images) {
+        if (run.uNetPatchSize() == run.image().size()) {
+            return List.copyOf(images);
+        }
+        Map<Boolean, List<TrainingSample>> byForeground = images.stream()
+                .flatMap(image -> image.tiles(run.uNetPatchSize()).stream())
+                .collect(Collectors.partitioningBy(TrainingSample::hasForeground));
+        return byForeground.values().stream()
+                .flatMap(tiles -> EvenlySpaced.of(tiles, images.size()).stream())
+                .toList();
+    }
+
+    /** The memory needed for training, excluding the samples. */
+    public static MemoryEstimate memory(RunSettings run) {
+        int side = run.uNetPatchSize();
+        return run.uNet().memory(run.segmentation().batchSize(), side, side);
+    }
+
+    /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk, but it must be thread-safe. */
+    public void learnFrom(List<TrainingSample> all) {
+        learnFrom(List.of(), all);
+    }
+
+    /**
+     * Pre-trains on the synthetic samples and fine-tunes on the real ones. The share of synthetic samples falls linearly
+     * from 1 to 0 over the first half of the steps, but stays at a half if the real ones lack a class.
+     * If one list is empty, all steps use the other.
+     *
+     * @throws IllegalArgumentException if both are empty
+     */
+    public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
+        if (synthetic.isEmpty() && real.isEmpty()) {
+            throw new IllegalArgumentException("There are no samples to train the U-Net on");
+        }
+        var sequence = new TrainingSequence(run, synthetic, real);
+        sampleCount = synthetic.size() + real.size();
+        hostPatches = new Prefetcher<>(sequence::augmented, run.segmentation().batchSize());
+        devicePatches = new Prefetcher<>(sequence::forDevice, run.segmentation().batchSize());
+    }
+
+    /**
+     * Takes one optimiser step.
+     *
+     * @return the loss of its batch before the step
+     * @throws CodedException ADG-603 if the training has diverged
+     */
+    public double step() {
+        network.parameters().zeroGradients();
+        double loss = network.onDevice().map(this::learnOnDevice).orElseGet(this::learnOnHost);
+        optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
+        step++;
+        requireFinite(Double.isFinite(loss));
+        selectWeights();
+        return loss;
+    }
+
+    private double learnOnDevice(DeviceTraining device) {
+        List<DevicePatch> batch = batchOf(devicePatches);
+        return device.learnSegmentation(
+                batch.stream().map(DevicePatch::sample).toList(),
+                batch.stream().map(DevicePatch::hosts).toList());
+    }
+
+    private double learnOnHost() {
+        List<TrainingSample> batch = batchOf(hostPatches);
+        FloatTensor logits = network.forward(FloatTensor.stack(images(batch)));
+        DiceCeLoss.Result loss = MarginalLoss.evaluate(
+                logits,
+                classesOfPixels(batch),
+                batch.stream().map(sample -> sample.unlabelled().hosts()).toList());
+        network.accumulateGradients(loss.gradient());
+        return loss.value();
+    }
+
+    private <T> List<T> batchOf(Prefetcher<T> patches) {
+        int size = run.segmentation().batchSize();
+        return IntStream.range(0, size)
+                .mapToObj(row -> patches.get(step * size + row))
+                .toList();
+    }
+
+    /** Continues at a later step with weights that were trained elsewhere, and validates them like its own. */
+    void advanceTo(long laterStep, float[] weights) {
+        network.parameters().assign(weights);
+        step = laterStep;
+        selectWeights();
+    }
+
+    private void selectWeights() {
+        validationDice = OptionalDouble.empty();
+        if (step % VALIDATE_EVERY == 0 || isFinished()) {
+            keepIfBest();
+        }
+        if (isFinished()) {
+            network.parameters().assign(bestWeights);
+        }
+    }
+
+    private void keepIfBest() {
+        float[] weights = finiteWeights();
+        if (!validation.isEmpty()) {
+            double dice = diceOf(validation);
+            validationDice = OptionalDouble.of(dice);
+            if (dice <= bestDice) {
+                return;
+            }
+            bestDice = dice;
+        }
+        bestStep = step;
+        bestWeights = weights;
+    }
+
+    private float[] finiteWeights() {
+        float[] weights = network.parameters().values();
+        requireFinite(FloatTensor.adopt(weights, weights.length).isFinite());
+        return weights;
+    }
+
+    private void requireFinite(boolean isFinite) {
+        if (!isFinite) {
+            throw new CodedException(
+                    ErrorCode.UNET_DIVERGED,
+                    "The U-Net diverged at step " + step
+                            + ": its loss or a weight is not finite. A restart would repeat"
+                            + " this; start a new run with a lower --segmentation-learning-rate.");
+        }
+    }
+
+    /** Optimiser steps taken so far. */
+    public long steps() {
+        return step;
+    }
+
+    public boolean isFinished() {
+        return step >= run.segmentation().steps();
+    }
+
+    /** Returns the mean validation Dice in [0, 1]; empty unless the last step ran a validation. */
+    public OptionalDouble validationDice() {
+        return validationDice;
+    }
+
+    /** The step whose weights were selected at the end of training. */
+    public long chosenStep() {
+        return bestStep;
+    }
+
+    public Parameters parameters() {
+        return network.parameters();
+    }
+
+    /**
+     * Captures everything that the next step depends on, apart from samples and settings.
+     *
+     * @throws CodedException ADG-603 if a weight is not finite
+     */
+    public Snapshot<?> snapshot() {
+        float[] weights = finiteWeights();
+        float[] best = bestWeights;
+        return Snapshot.of(new UNetState(step, bestStep, bestDice))
+                .with(Snapshot.WEIGHTS, () -> weights)
+                .with(BEST_WEIGHTS, () -> best)
+                .with(optimizer.state());
+    }
+
+    /** Resumes from the latest snapshot, if there is one. */
+    public void recover(SnapshotSchedule snapshots) {
+        snapshots.latest(UNetState.class).ifPresent(saved -> {
+            step = saved.state().step();
+            bestStep = saved.state().bestStep();
+            bestDice = saved.state().bestDice();
+            bestWeights = saved.tensor(BEST_WEIGHTS);
+            network.parameters().assign(saved.tensor(Snapshot.WEIGHTS));
+            optimizer.restore(saved.adam(step));
+        });
+    }
+
+    /** The most likely class of every pixel, averaged over the flips of the run's symmetry. */
+    public List<LabelMap> predict(List<FloatTensor> images) {
+        var prediction = new AveragedPrediction(network, run.image().symmetry().flips());
+        if (run.uNetPatchSize() < images.get(0).dim(1)) {
+            var tiled = new TiledPrediction(prediction, run.uNetPatchSize());
+            return images.stream().map(tiled::of).map(LabelMap::mostLikely).toList();
+        }
+        int size = run.segmentation().batchSize();
+        List<LabelMap> masks = new ArrayList<>(images.size());
+        for (int from = 0; from < images.size(); from += size) {
+            FloatTensor found =
+                    prediction.of(FloatTensor.stack(images.subList(from, Math.min(images.size(), from + size))));
+            for (int i = 0; i < found.dim(0); i++) {
+                masks.add(LabelMap.mostLikely(found.row(i)));
+            }
+        }
+        return masks;
+    }
+
+    /** Scores the network on all test cases and on those of each site; see {@link UNetScore#name()}. */
+    public UNetScore score(String name, TestSet test) {
+        return test.score(name, sampleCount, new Segmenter(run, network));
+    }
+
+    /** The Dice over the pooled pixels of some samples. It only selects weights. */
+    private double diceOf(List<TrainingSample> truth) {
+        List<LabelMap> found = predict(images(truth));
+        SegmentationScorer scorer = TestSet.scorer(run, 0);
+        for (int i = 0; i < found.size(); i++) {
+            scorer.add("", truth.get(i).labels(), truth.get(i).unlabelled(), found.get(i), 1, new double[] {1, 1, 1});
+        }
+        return scorer.score().dice();
+    }
+
+    private static List<FloatTensor> images(List<TrainingSample> samples) {
+        return samples.stream().map(TrainingSample::image).toList();
+    }
+
+    private static int[] classesOfPixels(List<TrainingSample> batch) {
+        return batch.stream()
+                .flatMapToInt(sample -> IntStream.range(0, sample.labels().size())
+                        .map(p -> sample.unlabelled().isUnknown(p)
+                                ? DiceCeLoss.IGNORED
+                                : sample.labels().at(p)))
+                .toArray();
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+
+    record UNetState(long step, long bestStep, double bestDice) {}
+}

@@ -1,0 +1,66 @@
+package org.asyndgan.segmentation.algorithm;
+
+import java.util.function.IntFunction;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Predicts the mask of a whole case on the case's own grid. Both scores and {@code segment --predict} come from here.
+ *
+ * <p>Each slice is normalised and resampled as in training, and segmented by sliding windows. The class probabilities,
+ * not the classes, are resampled back, which gives smooth outlines. Not thread-safe.
+ */
+public final class Segmenter {
+
+    private final DatasetSettings settings;
+    private final int classes;
+    private final TiledPrediction prediction;
+
+    /** Uses a U-Net of this run; the caller closes it. */
+    public Segmenter(RunSettings run, Network network) {
+        this.settings = run.dataset();
+        this.classes = run.image().labels().size();
+        var averaged = new AveragedPrediction(network, run.image().symmetry().flips());
+        this.prediction = new TiledPrediction(averaged, run.uNetPatchSize());
+    }
+
+    /**
+     * Returns the class of every pixel, with the slices of a volume stacked: [slices · H, W].
+     *
+     * @param scan read in the run's plane
+     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-210 if the scan's channels do not fit the run
+     */
+    public LabelMap predict(Scan scan) {
+        Resize size = scan.scaled(settings);
+        Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
+        Resize original = new Resize(scan.height(), scan.width());
+        int plane = scan.height() * scan.width();
+        byte[] stacked = new byte[scan.slices() * plane];
+        IntFunction<FloatTensor> images = scan.normalized(settings, size);
+        if (scan.isBlank()) {
+            // Instance normalisation would amplify the noise until the network finds something.
+            return LabelMap.adopt(scan.height(), scan.width(), classes, stacked);
+        }
+        for (int z = 0; z < scan.slices(); z++) {
+            FloatTensor probabilities = frame.inside(prediction.of(frame.around(images.apply(z))));
+            // One class at a time, so that a large picture needs no [K, H, W] array.
+            float[] best = new float[plane];
+            for (int k = 0; k < classes; k++) {
+                FloatTensor ofClass = original.of(probabilities.rows(k, k + 1));
+                for (int p = 0; p < plane; p++) {
+                    if (ofClass.at(p) > best[p]) {
+                        best[p] = ofClass.at(p);
+                        stacked[z * plane + p] = (byte) k;
+                    }
+                }
+            }
+        }
+        return LabelMap.adopt(scan.slices() * scan.height(), scan.width(), classes, stacked);
+    }
+}

@@ -1,0 +1,73 @@
+package org.asyndgan.segmentation.algorithm;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
+
+/**
+ * The held-out real cases that all U-Nets of a comparison are scored on. They are read from the user's files each time.
+ *
+ * @param sites the sites, of which only the test cases are used
+ * @param minObjectSize minimum object size in pixels for the object-level metrics
+ */
+public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize) {
+
+    /** The region of all classes together, such as the whole tumour; scored if there are several classes. */
+    public static final String FOREGROUND = "foreground";
+
+    /** Scores a network against the label files, on their own grid and per patient. */
+    UNetScore score(String name, int samples, Segmenter segmenter) {
+        Map<String, List<PatientScore>> bySite = new TreeMap<>();
+        for (SiteFolder site : sites) {
+            SegmentationScorer alone = scorer(run, minObjectSize);
+            LabelReader labels = LabelReader.of(site);
+            for (CaseFiles files : site.cases(Split.TEST)) {
+                LoadedCase loaded =
+                        LoadedCase.read(site, files, labels, run.image().plane());
+                Scan scan = loaded.scan();
+                alone.add(
+                        files.group(),
+                        loaded.classes(run.classTable()),
+                        loaded.unlabelled(run.classTable()),
+                        segmenter.predict(scan),
+                        scan.slices(),
+                        scan.spacing());
+            }
+            if (!site.cases(Split.TEST).isEmpty()) {
+                bySite.put(site.name(), alone.patients());
+            }
+        }
+        return UNetScore.of(name, samples, bySite);
+    }
+
+    /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */
+    static SegmentationScorer scorer(RunSettings run, int minObjectSize) {
+        ClassTable table = run.classTable();
+        Map<String, Set<Integer>> targets = new LinkedHashMap<>();
+        IntStream.range(1, table.classes()).forEach(k -> targets.put(table.name(k), Set.of(k)));
+        int classes = targets.size();
+        run.image()
+                .regionValues()
+                .forEach((name, values) -> targets.putIfAbsent(
+                        name, values.stream().map(table.values()::indexOf).collect(Collectors.toSet())));
+        Set<Integer> foreground = IntStream.range(1, table.classes()).boxed().collect(Collectors.toSet());
+        if (!targets.containsValue(foreground)) {
+            targets.putIfAbsent(FOREGROUND, foreground);
+        }
+        return new SegmentationScorer(targets, classes, minObjectSize);
+    }
+}

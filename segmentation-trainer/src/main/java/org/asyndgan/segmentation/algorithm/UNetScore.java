@@ -1,0 +1,119 @@
+package org.asyndgan.segmentation.algorithm;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+
+/**
+ * The score of one U-Net on the {@linkplain TestSet test cases}.
+ *
+ * @param name the training data: {@link #ASYNDGAN}, {@link #REAL_ALL}, {@link #REAL} + site, or {@link #BOTH} + site
+ * @param samples number of training samples
+ * @param score the score on all test cases
+ * @param sites the score on each site's test cases, by site name
+ * @param patients each site's test patients, in the same order for all U-Nets of a comparison; never published
+ */
+public record UNetScore(
+        String name,
+        int samples,
+        SegmentationScore score,
+        Map<String, SegmentationScore> sites,
+        Map<String, List<PatientScore>> patients) {
+
+    /** A mean over fewer patients says too much about each, so it enters neither an event nor a data card. */
+    public static final int MIN_PUBLISHED_PATIENTS = 3;
+
+    /** The name of the U-Net trained on synthetic images only. */
+    public static final String ASYNDGAN = "asyndgan";
+
+    /** The name of the U-Net trained on the pooled real images of all sites, which is the upper bound. */
+    public static final String REAL_ALL = "real-all";
+
+    /** The name prefix of a U-Net trained on the real images of one site. */
+    public static final String REAL = "real-";
+
+    /** The name prefix of a U-Net trained on synthetic images and one site's real images. */
+    public static final String BOTH = ASYNDGAN + "+" + REAL;
+
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
+    public UNetScore {
+        sites = Collections.unmodifiableMap(new TreeMap<>(sites));
+        patients = Collections.unmodifiableMap(new TreeMap<>(patients));
+    }
+
+    /** Averages over the patients of each site, and over all of them. Every site needs at least one. */
+    public static UNetScore of(String name, int samples, Map<String, List<PatientScore>> patients) {
+        Map<String, SegmentationScore> sites = new TreeMap<>();
+        List<PatientScore> all = new ArrayList<>();
+        new TreeMap<>(patients).forEach((site, ofSite) -> {
+            sites.put(site, PatientScore.mean(ofSite));
+            all.addAll(ofSite);
+        });
+        return new UNetScore(name, samples, PatientScore.mean(all), sites, patients);
+    }
+
+    /** Pools the folds of a cross-validation, so that every patient counts once. The sample count is their mean. */
+    public static UNetScore ofFolds(List<UNetScore> folds) {
+        Map<String, List<PatientScore>> patients = new TreeMap<>();
+        for (UNetScore fold : folds) {
+            fold.patients.forEach((site, tested) ->
+                    patients.computeIfAbsent(site, key -> new ArrayList<>()).addAll(tested));
+        }
+        int samples = folds.stream().mapToInt(UNetScore::samples).sum() / folds.size();
+        return of(folds.get(0).name, samples, patients);
+    }
+
+    /** Whether these scores may be published. It is all or none, since a missing one follows from their mean. */
+    public static boolean arePublishable(Collection<SegmentationScore> scores) {
+        return scores.stream().allMatch(one -> isEnough(one.patients()) && isEnough(withForeground(one)));
+    }
+
+    private static boolean isEnough(int patients) {
+        return patients == 0 || patients >= MIN_PUBLISHED_PATIENTS;
+    }
+
+    /** A healthy patient's Dice is undefined or 0, so it hides no other. One target always covers all foreground. */
+    private static int withForeground(SegmentationScore score) {
+        return score.classes().values().stream()
+                .mapToInt(SegmentationScore::patients)
+                .max()
+                .orElse(score.patients());
+    }
+
+    public static UNetScore read(Path file) {
+        try {
+            return JSON.readValue(file.toFile(), UNetScore.class);
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.SCORE_UNREADABLE,
+                    "The score in " + file + " cannot be read: " + FileErrors.reason(e)
+                            + ". Use the score.json of a trainer that has finished; see its log.",
+                    e);
+        }
+    }
+
+    /** Writes the score atomically as JSON. */
+    public void writeTo(Path file) throws IOException {
+        AtomicFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
+    }
+
+    /** Returns the Dice score averaged over the classes, in [0, 1]. */
+    public double dice() {
+        return score.dice();
+    }
+}

@@ -1,0 +1,71 @@
+package org.asyndgan.segmentation.algorithm.dice;
+
+import java.util.Arrays;
+
+/**
+ * The exact Euclidean distance from every pixel to the nearest marked one.
+ *
+ * <p>Squared distances D(y, x) = min over marked (v, u) of (y - v)² + (x - u)², found as two passes of
+ * one-dimensional lower envelopes of parabolas (Felzenszwalb and Huttenlocher, Theory of Computing 8,
+ * 2012), in time linear in the number of pixels.
+ */
+final class DistanceTransform {
+
+    /** Represents "no marked pixel". It exceeds any squared distance, but is small enough for exact addition. */
+    private static final double FAR = 1e15;
+
+    private DistanceTransform() {}
+
+    /**
+     * Returns the squared distance of each pixel to the nearest marked pixel, row-major, in the spacing's unit.
+     *
+     * @param marked the marked pixels; at least one must be true
+     */
+    static double[] squared(boolean[] marked, int height, int width, double rowSpacing, double columnSpacing) {
+        double[] distance = new double[marked.length];
+        for (int p = 0; p < marked.length; p++) {
+            distance[p] = marked[p] ? 0 : FAR;
+        }
+        for (int x = 0; x < width; x++) {
+            transform(distance, x, width, height, rowSpacing);
+        }
+        for (int y = 0; y < height; y++) {
+            transform(distance, y * width, 1, width, columnSpacing);
+        }
+        return distance;
+    }
+
+    /** The one-dimensional transform: d(q) = min over p of spacing² (q - p)² + f(p). */
+    private static void transform(double[] values, int start, int stride, int length, double spacing) {
+        double weight = spacing * spacing;
+        double[] line = new double[length];
+        Arrays.setAll(line, q -> values[start + q * stride] / weight);
+
+        // Parabola n of the lower envelope has its apex at apex[n] and is the lowest from from[n] on.
+        int[] apex = new int[length];
+        double[] from = new double[length];
+        from[0] = Double.NEGATIVE_INFINITY;
+        int last = 0;
+        for (int q = 1; q < length; q++) {
+            while (meeting(line, q, apex[last]) <= from[last]) {
+                last--;
+            }
+            from[last + 1] = meeting(line, q, apex[last]);
+            apex[++last] = q;
+        }
+
+        int parabola = 0;
+        for (int q = 0; q < length; q++) {
+            while (parabola < last && from[parabola + 1] < q) {
+                parabola++;
+            }
+            int offset = q - apex[parabola];
+            values[start + q * stride] = weight * (offset * (double) offset + line[apex[parabola]]);
+        }
+    }
+
+    /** The intersection of the parabolas at q and at an earlier p. */
+    private static double meeting(double[] line, int q, int p) {
+        return ((line[q] + (double) q * q) - (line[p] + (double) p * p)) / (2.0 * (q - p));
+    }
+}

@@ -1,0 +1,197 @@
+package org.asyndgan.segmentation.evaluation;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.protocol.ExchangedBytes;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.FederatedTraining;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.segmentation.evaluation.LineChart.Curve;
+
+/**
+ * Trains and evaluates the U-Nets of one seed and fold.
+ *
+ * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in the folder;
+ * interrupted training restarts from the beginning. Different baselines may be scored concurrently.
+ */
+public final class Comparison {
+
+    private static final int PICTURES = 6;
+
+    private final ExperimentSettings settings;
+    private final RunSettings run;
+    private final ResultFolder folder;
+    private final SegmentationData real;
+    private final TestSet test;
+
+    /** Checks that these training sets fit in memory, then loads the real samples. */
+    public Comparison(ExperimentSettings settings, ResultFolder folder, List<TrainingSet> sets) {
+        this.settings = settings;
+        this.run = settings.run();
+        this.folder = folder;
+        requireMemory(settings, sets);
+        this.real = SegmentationData.load(run, settings.data().sites(), settings.sites());
+        this.test = new TestSet(run, settings.data().sites(), settings.minObjectSize());
+    }
+
+    /**
+     * Reads the real samples for {@link TrainingSet#baselines}, which are scored on all classes.
+     *
+     * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
+     */
+    public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
+        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty());
+        return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
+    }
+
+    /**
+     * Trains a U-Net on a training set and returns its score.
+     *
+     * @param synthetic the set's synthetic samples; empty if it has none
+     * @param steps receives the number of each step, from 1; an exception thrown by it aborts training
+     */
+    public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        return folder.computeIfAbsent(
+                        UNetResult.file(set.name(), run.seed()),
+                        UNetResult.class,
+                        () -> trainUNet(set, synthetic, steps))
+                .score();
+    }
+
+    private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        if (set.isFederated()) {
+            try (FederatedTraining federation = new FederatedTraining(run, real)) {
+                Curve losses = train(set, federation::step, steps);
+                return evaluate(set, federation.global(), losses, federation.exchanged());
+            }
+        }
+        List<TrainingSample> realSamples =
+                LazyList.concat(set.realSites().stream().map(real::training).toList());
+        try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
+            uNet.learnFrom(synthetic, realSamples);
+            return evaluate(set, uNet, train(set, uNet::step, steps), Map.of());
+        }
+    }
+
+    /** The samples that select a U-Net's weights. A single site has only its own. */
+    public List<TrainingSample> validation(TrainingSet set) {
+        return set.isOfOneSite() ? real.validation(set.realSites().get(0)) : real.validation();
+    }
+
+    private Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
+        List<Double> losses = new ArrayList<>();
+        while (losses.size() < run.segmentation().steps()) {
+            losses.add(step.getAsDouble());
+            steps.accept(losses.size());
+        }
+        return Curve.bySteps(set.name(), losses);
+    }
+
+    private UNetResult evaluate(
+            TrainingSet set, SegmentationTraining uNet, Curve losses, Map<String, ExchangedBytes> exchanged) {
+        return new UNetResult(ofTarget(uNet.score(set.name(), test)), losses, segmentations(uNet), exchanged);
+    }
+
+    private UNetScore ofTarget(UNetScore all) {
+        List<String> target =
+                settings.targetClasses().stream().map(run.classTable()::name).toList();
+        if (target.size() == run.image().labels().size() - 1) {
+            return all;
+        }
+        Map<String, List<PatientScore>> patients = new TreeMap<>(all.patients());
+        patients.replaceAll(
+                (site, tested) -> tested.stream().map(one -> one.only(target)).toList());
+        return UNetScore.of(all.name(), all.samples(), patients);
+    }
+
+    /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
+    private List<String> segmentations(SegmentationTraining uNet) {
+        Set<Integer> target = settings.targetClasses();
+        List<TrainingSample> showing = LazyList.filter(
+                LazyList.concat(real.examples().values()),
+                sample -> 100
+                                * target.stream()
+                                        .mapToInt(k -> sample.labels().histogram()[k])
+                                        .sum()
+                        > sample.labels().size());
+        return EvenlySpaced.of(showing, PICTURES).stream()
+                .map(sample -> Picture.of(
+                        sample.image(),
+                        run.isRgb(),
+                        sample.labels(),
+                        uNet.predict(List.of(sample.image())).get(0),
+                        target))
+                .toList();
+    }
+
+    public SegmentationData real() {
+        return real;
+    }
+
+    /** Fails with ADG-620 if a patient of this site has both training and test cases. */
+    public static void requireDisjointPatients(SiteFolder site) {
+        Set<String> both = site.patients(Split.TRAIN);
+        both.retainAll(site.patients(Split.TEST));
+        if (!both.isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.PATIENT_LEAKAGE,
+                    "At site " + site.name() + ", " + both.size() + " patients have both training and test cases, so"
+                            + " the scores would reward memorisation. Give all cases of a patient the same split in"
+                            + " the manifest, or different ids in its patient column if they are different people.");
+        }
+    }
+
+    /** Fails with ADG-610 if the samples of these sets do not fit in memory together with a GAN or a U-Net. */
+    public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
+        RunSettings run = settings.run();
+        long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
+        if (sets.stream().anyMatch(set -> set.synthetic().isPresent())) {
+            int side = run.patchSize();
+            bytes += run.samples(settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
+            int rows = run.batchSize() * settings.sites().size();
+            MemoryEstimate gan = run.generatorMemory(rows);
+            for (SiteFolder site : settings.siteFolders()) {
+                gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
+                        .plusImages(CaseMemory.of(site, run.dataset()).kept());
+            }
+            gan.plusImages(bytes).require();
+        }
+        SegmentationTraining.memory(run).plusImages(bytes).require();
+        if (sets.stream().anyMatch(TrainingSet::isFederated)) {
+            FederatedTraining.memory(run, settings.sites().size())
+                    .plusImages(bytes)
+                    .require();
+        }
+    }
+
+    /** The result of one U-Net, with {@linkplain Picture pictures} of some segmented test images. */
+    public record UNetResult(
+            UNetScore score, Curve losses, List<String> segmentations, Map<String, ExchangedBytes> exchanged) {
+
+        public static String file(String set, long seed) {
+            return "unets/" + set + "-seed" + seed + ".json";
+        }
+    }
+}

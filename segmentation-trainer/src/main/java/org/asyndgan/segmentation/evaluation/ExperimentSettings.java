@@ -1,0 +1,118 @@
+package org.asyndgan.segmentation.evaluation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Everything that the results of an experiment depend on.
+ *
+ * @param run run settings that include the labels and channels of the data
+ * @param data the data set; the test cases of all sites are used, including sites that do not train
+ * @param summary the statistics of that data set
+ * @param sites the sites to train on; empty for all that have training cases
+ * @param target label values to score; empty for all except the background
+ * @param minObjectSize minimum object size in pixels for the object-level metrics
+ * @param epsilon the sites' differential privacy budget, if any
+ */
+public record ExperimentSettings(
+        RunSettings run,
+        DatasetFolder data,
+        DatasetSummary summary,
+        List<String> sites,
+        List<Integer> target,
+        int minObjectSize,
+        Optional<Double> epsilon) {
+
+    /** Fails with ADG-218, ADG-622 or ADG-625 if the sites or the target do not match the data. */
+    public ExperimentSettings {
+        List<String> training =
+                data.trainingSites().stream().map(SiteFolder::name).toList();
+        sites = sites.isEmpty() ? training : sites.stream().distinct().sorted().toList();
+        if (training.isEmpty()
+                || data.sites().stream().allMatch(site -> site.cases(Split.TEST).isEmpty())) {
+            throw new CodedException(
+                    ErrorCode.EXPERIMENT_DATA_MISSING,
+                    "Folder " + data.root() + " lacks training or test cases, and an experiment needs both. Mark some"
+                            + " \"train\" and some \"test\" in the manifest's split column.");
+        }
+        if (!training.containsAll(sites)) {
+            throw new CodedException(
+                    ErrorCode.EXPERIMENT_DATA_MISSING,
+                    "Not all of --sites " + String.join(",", sites) + " have training cases in " + data.root()
+                            + ". Choose from " + String.join(", ", training) + ".");
+        }
+        if (sites.contains("all")) {
+            throw new CodedException(
+                    ErrorCode.SITE_NAME_INVALID,
+                    "Site all in " + data.root() + " uses a reserved name. Rename its folder.");
+        }
+        List<Integer> foreground =
+                run.image().labels().subList(1, run.image().labels().size());
+        target = target.isEmpty() ? foreground : List.copyOf(target);
+        if (!foreground.containsAll(target)) {
+            throw new CodedException(
+                    ErrorCode.TARGET_INVALID,
+                    "--target " + target + " is not among the data's foreground labels. Choose from " + foreground
+                            + ".");
+        }
+    }
+
+    public ExperimentSettings with(RunSettings other) {
+        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon);
+    }
+
+    /** The number of training samples at the selected sites, counting each view of an image. */
+    public long realSamples() {
+        long images = summary.sites().stream()
+                .filter(site -> sites.contains(site.name()))
+                .mapToLong(DatasetSummary.Site::trainImages)
+                .sum();
+        return images * run.image().views();
+    }
+
+    /** The number of images per generator step. An async step folds the gradient of one site. */
+    public int imagesPerStep() {
+        return run.batchSize() * (run.mode() == FoldMode.SYNC ? sites.size() : 1);
+    }
+
+    public List<SiteFolder> siteFolders() {
+        return data.sites().stream().filter(site -> sites.contains(site.name())).toList();
+    }
+
+    Set<Integer> targetClasses() {
+        return target.stream().map(run.image().labels()::indexOf).collect(Collectors.toSet());
+    }
+
+    /** Returns the settings as text, keyed by name. Includes the engine and a hash of the data, but not the seed. */
+    public Map<String, String> describe() {
+        Map<String, String> all = new TreeMap<>();
+        run.values().forEach((path, value) -> all.put(path, value.toString()));
+        all.keySet().removeAll(Set.of("name", "seed"));
+        for (DatasetSummary.Site site : summary.sites()) {
+            int training = sites.contains(site.name()) ? site.cases(Split.TRAIN) : 0;
+            all.put(
+                    "site " + site.name(),
+                    training + " training, " + site.cases(Split.TEST) + " test cases, hash "
+                            + Integer.toHexString(site.contentHash()));
+        }
+        all.put("target", target.toString());
+        all.put("least-object", Integer.toString(minObjectSize));
+
+        epsilon.ifPresent(value -> all.put("privacy-epsilon", value.toString()));
+        all.put("engine", Engine.describe());
+        return all;
+    }
+}

@@ -1,0 +1,258 @@
+package org.asyndgan.segmentation.evaluation;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+
+/**
+ * What a synthetic data set is worth, overall and to each site. It holds only means over patients.
+ *
+ * @param patients the number of test patients of all sites
+ * @param overall the U-Nets that belong to no single site, on all test patients
+ * @param sites the sites whose images a U-Net was trained on
+ */
+public record Utility(int patients, List<Overall> overall, List<Site> sites) {
+
+    private static final String LEGEND =
+            "Dice is the mean over classes. Brackets give a 95 % bootstrap interval over the test patients,"
+                    + " paired for differences and ratios. It needs " + PatientBootstrap.MIN_PATIENTS
+                    + " patients with foreground and 2 per class, and does not cover the variation between training runs."
+                    + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
+
+    private static final String BOTH_LEGEND =
+            " “Both” is pre-trained on the synthetic images and fine-tuned on the site’s own, or on a mix if it lacks a class.";
+    private static final String FEDAVG_LEGEND =
+            " fedavg takes all steps at each of the N sites, so it has N times the training of real-all.";
+
+    /** Compares U-Nets that were scored on the same patients. Scores with the same name come from different seeds. */
+    public static Utility of(List<UNetScore> scores) {
+        TestPatients all = new TestPatients(scores, site -> true);
+        PatientBootstrap real = all.dice(UNetScore.REAL_ALL);
+        PatientBootstrap synthetic = all.dice(UNetScore.ASYNDGAN);
+        List<Overall> overall = new ArrayList<>();
+        Set<String> sites = new TreeSet<>();
+        for (String name : scores.stream().map(UNetScore::name).distinct().toList()) {
+            if (name.startsWith(UNetScore.BOTH)) {
+                sites.add(name.substring(UNetScore.BOTH.length()));
+            } else if (ScoreTable.isOneSite(name)) {
+                sites.add(name.substring(UNetScore.REAL.length()));
+            } else {
+                PatientBootstrap dice = all.dice(name);
+                overall.add(new Overall(
+                        name,
+                        dice.estimate(),
+                        dice.dividedBy(real).estimate(),
+                        dice.minus(synthetic).estimate()));
+            }
+        }
+        return new Utility(
+                all.count(),
+                overall,
+                sites.stream().map(site -> ofSite(site, scores)).toList());
+    }
+
+    private static Site ofSite(String name, List<UNetScore> scores) {
+        // A trainer with several folders of its own joins their names with a plus.
+        Predicate<String> isOwn = site -> ("+" + name + "+").contains("+" + site + "+");
+        return new Site(
+                name,
+                new TestPatients(scores, isOwn).choiceOf(name),
+                new TestPatients(scores, isOwn.negate()).choiceOf(name));
+    }
+
+    /** Numbers the sites by their score, so that neither name nor order identifies them. */
+    public Utility withoutSiteNames() {
+        List<Site> ranked = new ArrayList<>(sites);
+        ranked.sort(Comparator.comparingDouble(site -> -site.ownPatients.own.value()));
+        List<Site> numbered = new ArrayList<>();
+        for (Site site : ranked) {
+            numbered.add(new Site("rank " + (numbered.size() + 1), site.ownPatients, site.otherPatients));
+        }
+        return new Utility(patients, overall, numbered);
+    }
+
+    public Utility withoutSites() {
+        return new Utility(patients, overall, List.of());
+    }
+
+    public String verdict() {
+        return UtilityVerdict.of(this);
+    }
+
+    /** Returns the overall table and the table with three rows per site, unless they would be empty or trivial. */
+    public List<TextTable> tables() {
+        List<TextTable> tables = new ArrayList<>();
+        if (overall.stream().anyMatch(one -> !one.name.equals(UNetScore.ASYNDGAN))) {
+            tables.add(overallTable().withoutEmptyColumns());
+        }
+        if (!sites.isEmpty()) {
+            tables.add(siteTable().withoutEmptyColumns());
+        }
+        return tables;
+    }
+
+    private TextTable overallTable() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Overall one : overall) {
+            rows.add(List.of(
+                    one.name,
+                    one.dice.text(3),
+                    one.name.equals(UNetScore.REAL_ALL) ? "-" : one.fractionOfRealAll.text(3),
+                    one.name.equals(UNetScore.ASYNDGAN) ? "-" : one.minusAsyndgan.text(3)));
+        }
+        return new TextTable(
+                List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus asyndgan"), rows);
+    }
+
+    private TextTable siteTable() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Site site : sites) {
+            rows.add(site.row("own images", Choice::own, choice -> "-"));
+            rows.add(site.row("synthetic", Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
+            rows.add(site.row("both", Choice::both, choice -> choice.bothMinusOwn.text(3)));
+        }
+        return new TextTable(
+                List.of(
+                        "site (test patients)",
+                        "trained on",
+                        "Dice on own patients",
+                        "minus own images",
+                        "Dice on other sites’",
+                        "minus own images"),
+                rows);
+    }
+
+    public String html() {
+        return tables().stream().map(TextTable::html).collect(Collectors.joining()) + Html.note(legend());
+    }
+
+    /** Returns the tables and their legend as Markdown. */
+    public String markdown() {
+        return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining()) + legend();
+    }
+
+    private String legend() {
+        boolean hasFedAvg = overall.stream().anyMatch(one -> one.name.equals(TrainingSet.FEDAVG));
+        return LEGEND + (sites.isEmpty() ? "" : BOTH_LEGEND) + (hasFedAvg ? FEDAVG_LEGEND : "");
+    }
+
+    /** Returns one line per estimate. */
+    public String csv() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Overall one : overall) {
+            Map<String, Estimate> estimates = new LinkedHashMap<>();
+            estimates.put(one.name, one.dice);
+            estimates.put(one.name + " / " + UNetScore.REAL_ALL, one.fractionOfRealAll);
+            estimates.put(one.name + " - " + UNetScore.ASYNDGAN, one.minusAsyndgan);
+            rows.addAll(csvRows("all", "all", patients, estimates));
+        }
+        for (Site site : sites) {
+            rows.addAll(csvRows(site.name, "own", site.ownPatients.patients, site.ownPatients.byName()));
+            rows.addAll(csvRows(site.name, "others", site.otherPatients.patients, site.otherPatients.byName()));
+        }
+        return new TextTable(List.of("site", "tested on", "patients", "Dice of", "value", "low", "high"), rows).csv();
+    }
+
+    private static List<List<String>> csvRows(
+            String site, String testedOn, int count, Map<String, Estimate> estimates) {
+        List<List<String>> rows = new ArrayList<>();
+        estimates.forEach((name, one) -> {
+            if (one.exists()) {
+                rows.add(List.of(
+                        site,
+                        testedOn,
+                        Integer.toString(count),
+                        name,
+                        TextTable.decimal(one.value(), 4),
+                        TextTable.decimal(one.low(), 4),
+                        TextTable.decimal(one.high(), 4)));
+            }
+        });
+        return rows;
+    }
+
+    /** One U-Net on all test patients. */
+    public record Overall(String name, Estimate dice, Estimate fractionOfRealAll, Estimate minusAsyndgan) {}
+
+    /** A site's U-Nets on its own test patients, and on those of all other sites together. */
+    public record Site(String name, Choice ownPatients, Choice otherPatients) {
+
+        private List<String> row(String trainedOn, Function<Choice, Estimate> dice, Function<Choice, String> gain) {
+            return List.of(
+                    name + " (" + ownPatients.patients + ")",
+                    trainedOn,
+                    dice.apply(ownPatients).text(3),
+                    gain.apply(ownPatients),
+                    dice.apply(otherPatients).text(3),
+                    gain.apply(otherPatients));
+        }
+    }
+
+    /** The Dice on some patients if a site trains on its own images, on the synthetic ones, or on both. */
+    public record Choice(
+            int patients,
+            Estimate own,
+            Estimate synthetic,
+            Estimate both,
+            Estimate syntheticMinusOwn,
+            Estimate bothMinusOwn) {
+
+        private Map<String, Estimate> byName() {
+            return new TreeMap<>(Map.of(
+                    "own",
+                    own,
+                    "synthetic",
+                    synthetic,
+                    "both",
+                    both,
+                    "synthetic - own",
+                    syntheticMinusOwn,
+                    "both - own",
+                    bothMinusOwn));
+        }
+    }
+
+    private record TestPatients(List<UNetScore> scores, Predicate<String> includesSite) {
+
+        Choice choiceOf(String site) {
+            PatientBootstrap own = dice(UNetScore.REAL + site);
+            PatientBootstrap synthetic = dice(UNetScore.ASYNDGAN);
+            PatientBootstrap both = dice(UNetScore.BOTH + site);
+            return new Choice(
+                    count(),
+                    own.estimate(),
+                    synthetic.estimate(),
+                    both.estimate(),
+                    synthetic.minus(own).estimate(),
+                    both.minus(own).estimate());
+        }
+
+        int count() {
+            return in(scores.get(0)).size();
+        }
+
+        PatientBootstrap dice(String name) {
+            return PatientBootstrap.ofDice(scores.stream()
+                    .filter(score -> score.name().equals(name))
+                    .map(this::in)
+                    .toList());
+        }
+
+        private List<PatientScore> in(UNetScore score) {
+            return score.patients().keySet().stream()
+                    .filter(includesSite)
+                    .flatMap(site -> score.patients().get(site).stream())
+                    .toList();
+        }
+    }
+}

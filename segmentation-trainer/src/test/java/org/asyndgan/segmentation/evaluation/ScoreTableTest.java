@@ -1,0 +1,82 @@
+package org.asyndgan.segmentation.evaluation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.junit.jupiter.api.Test;
+
+class ScoreTableTest {
+
+    private final ScoreTable table = new ScoreTable(List.of(
+            score("real-all", 0.9),
+            score("real-cs", 0.5),
+            score("real-du", 0.75),
+            score("asyndgan", 0.6),
+            score("asyndgan", 0.8),
+            score("asyndgan+real-cs", 0.85)));
+
+    @Test
+    void givesMeanAndDeviationOverSeeds() {
+        // √((0.1² + 0.1²) / (2 - 1)) = 0.1414
+        assertThat(table.table().rows().get(3)).startsWith("asyndgan", "2", "40", "0.700 ± 0.141", "0.400 ± 0.000");
+        assertThat(table.table().rows().get(0))
+                .containsExactly("real-all", "1", "40", "0.900", "0.400", "0.100", "0.200", "3.0", "0.500", "0.600");
+        assertThat(table.csv()).contains("samples,Dice,Dice sd,", "AJI sd,Dice of ", "\nasyndgan,2,40,0.7000,0.1414,");
+    }
+
+    @Test
+    void showsEachClassAndADashForOneThatNoImageShows() {
+        assertThat(table.html()).contains("<th>Dice of a&lt;b</th>", "<td>0.900</td><td>-</td></tr>");
+    }
+
+    @Test
+    void testsThePapersClaimsForEachClass() {
+        ScoreTable scores = new ScoreTable(List.of(
+                score("real-all", 0.8),
+                score("real-a", 0.5),
+                score("real-b", 0.7),
+                score("asyndgan", 0.6),
+                score("asyndgan+real-a", 0.65),
+                score("asyndgan+real-b", 0.65)));
+
+        assertThat(scores.claims().rows().get(0)).containsExactly("a<b", "0.600", "0.750", "0.600", "1 of 2");
+        assertThat(new ScoreTable(List.of(score("real-a", 0.5))).claims().rows().get(0))
+                .containsExactly("a<b", "-", "-", "0.500", "-");
+    }
+
+    @Test
+    void comparesNoTrainingSetWithFewerSeedsAndSaysHowManySitesItAverages() {
+        ScoreTable unfinished = new ScoreTable(List.of(
+                score("real-all", 0.8),
+                score("real-a", 0.5),
+                score("real-a", 0.5),
+                score("real-b", 0.7),
+                score("asyndgan", 0.6),
+                score("asyndgan", 0.6),
+                score("asyndgan+real-a", 0.65)));
+
+        assertThat(unfinished.claims().rows().get(0)).containsExactly("a<b", "0.600", "-", "0.500", "-");
+        assertThat(unfinished.claims().header()).contains("mean of single sites (1)");
+    }
+
+    @Test
+    void padsMarkdownColumns() {
+        assertThat(new TextTable(List.of("a", "b"), List.of(List.of("wider", "1")))
+                        .markdown()
+                        .lines())
+                .containsExactly("| a     | b   |", "| ---   | --- |", "| wider | 1   |");
+    }
+
+    private static UNetScore score(String name, double dice) {
+        var classes = new TreeMap<>(Map.of("a<b", measures(5, dice, Map.of()), "rare", measures(0, 0, Map.of())));
+        return new UNetScore(name, 40, measures(5, dice, classes), Map.of(), Map.of());
+    }
+
+    private static SegmentationScore measures(int images, double dice, Map<String, SegmentationScore> classes) {
+        return new SegmentationScore(images, dice, 0.1, 0.2, 3, 0.4, 0.5, 0.6, classes);
+    }
+}

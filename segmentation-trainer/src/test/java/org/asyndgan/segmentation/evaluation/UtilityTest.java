@@ -1,0 +1,81 @@
+package org.asyndgan.segmentation.evaluation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.segmentation.evaluation.TestScores.patients;
+import static org.asyndgan.segmentation.evaluation.TestScores.uNet;
+
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.junit.jupiter.api.Test;
+
+class UtilityTest {
+
+    private final Utility utility = Utility.of(List.of(
+            uNet("asyndgan", 0.7, 0.7),
+            uNet("fedavg", 0.8, 0.8),
+            uNet("painted", 0.6, 0.6),
+            uNet("real-mercy", 0.8, 0.1),
+            uNet("real-st-mary", 0.2, 0.9),
+            uNet("asyndgan+real-mercy", 0.85, 0.6),
+            uNet("asyndgan+real-st-mary", 0.6, 0.88)));
+
+    @Test
+    void reportsThatOwnImagesWinOnOwnPatientsAlthoughTheyLoseOnAll() {
+        assertThat(utility.verdict())
+                .containsSubsequence(
+                        "Dice 0.70 (0.70 to 0.70) on 10 held-out patients",
+                        "federated U-Net gives 0.80, clearly more",
+                        "without a GAN give 0.60, clearly less",
+                        "own patients, its own images beat the synthetic ones at 2 of 2 sites (by 0.150 on average, clearly at 2)",
+                        "hurts at 1 of 2 sites (by 0.020",
+                        "helps at 1 of 2 sites (by 0.050",
+                        "other sites’ patients, its own images lose to the synthetic ones at 2 of 2 sites (by 0.550");
+    }
+
+    @Test
+    void reportsThatFedAvgTrainsMoreOnlyIfItIsShown() {
+        assertThat(List.of(utility.markdown(), utility.html())).allMatch(text -> text.contains("N times"));
+        assertThat(Utility.of(List.of(uNet("asyndgan", 1, 1))).markdown()).doesNotContain("fedavg");
+    }
+
+    @Test
+    void hasThreeRowsPerSite() {
+        assertThat(utility.tables().get(1).rows())
+                .extracting(row -> String.join("|", row).replaceAll(" \\(.*?\\)", ""))
+                .hasSize(6)
+                .startsWith(
+                        "mercy|own images|0.800|-|0.100|-",
+                        "mercy|synthetic|0.700|-0.100|0.700|0.600",
+                        "mercy|both|0.850|0.050|0.600|0.500");
+        assertThat(utility.csv())
+                .contains("\nst-mary,own,5,both - own,-0.0200,-0.0200,-0.0200\n", "\nst-mary,others,5,own,0.2000,");
+    }
+
+    @Test
+    void doesNotCallADifferenceWithinItsIntervalClear() {
+        var synthetic = UNetScore.of("asyndgan", 1, Map.of("a", patients(0.5, 0.5, 0.5, 0.5, 0.5)));
+        var own = UNetScore.of("real-a", 1, Map.of("a", patients(0.1, 0.9, 0.2, 0.9, 0.5)));
+
+        assertThat(Utility.of(List.of(synthetic, own)).verdict())
+                .endsWith("beat the synthetic ones (by 0.020, which may be chance).");
+    }
+
+    @Test
+    void findsTheOwnPatientsOfJoinedSitesAndNoneOfASiteWithoutTests() {
+        assertThat(Utility.of(List.of(uNet("real-mercy+st-mary", 1, 1), uNet("real-mary", 1, 1)))
+                        .sites())
+                .extracting(site -> site.ownPatients().patients())
+                .containsExactly(0, 10);
+    }
+
+    @Test
+    void poolsFoldsByPatientAndNotByFold() {
+        UNetScore pooled = UNetScore.ofFolds(List.of(
+                UNetScore.of("x", 1, Map.of("a", patients(1, 1), "b", patients(1))),
+                UNetScore.of("x", 1, Map.of("b", patients(0)))));
+
+        assertThat(pooled.dice()).isEqualTo(0.75);
+        assertThat(pooled.sites().get("b").dice()).isEqualTo(0.5);
+    }
+}

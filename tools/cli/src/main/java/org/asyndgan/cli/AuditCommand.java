@@ -1,0 +1,202 @@
+package org.asyndgan.cli;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.cli.attack.Attack;
+import org.asyndgan.cli.attack.AuditedSite;
+import org.asyndgan.cli.attack.Hits;
+import org.asyndgan.cli.attack.MaskMembership;
+import org.asyndgan.cli.attack.MaskMembership.Candidate;
+import org.asyndgan.cli.attack.PrivacyAudit;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.worker.SiteSecret;
+import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
+import org.asyndgan.generator.algorithm.image.References;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotFile;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan privacy audit}: runs privacy attacks against a finished run. */
+@Command(
+        name = "audit",
+        description = {
+            "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
+                    + " synthetic images, masks, gradients and discriminators.",
+            "Writes audit.html, audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
+        },
+        footer = "  ./asyndgan privacy audit --run demo")
+public final class AuditCommand implements Runnable {
+
+    private static final int MIN_MEMBERS = 4;
+    private static final int MIN_NON_MEMBERS = 2;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
+    private String name;
+
+    @Option(names = "--runs", paramLabel = "DIR", description = "Folder that contains the runs (${DEFAULT-VALUE}).")
+    private Path runs = Path.of("runs");
+
+    @Option(
+            names = "--images",
+            paramLabel = "N",
+            description =
+                    "Number of images to reconstruct per site, or 0 for none. Each takes about two minutes at 64 pixels"
+                            + " (${DEFAULT-VALUE}).")
+    private int reconstructed = 2;
+
+    @Override
+    public void run() {
+        if (reconstructed < 0) {
+            throw new IllegalArgumentException("--images " + reconstructed + " is negative; choose 0 or more");
+        }
+        LogFile.anywhere();
+        RunFolder folder = RunFolder.existing(runs, name);
+        LocalData data = LocalData.of(folder);
+        PrintWriter out = spec.commandLine().getOut();
+        References references = References.of(folder.run(), folder.local().referenceFolder());
+        Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
+        Map<SiteFolder, SiteDataset> datasets = new LinkedHashMap<>();
+        for (SiteFolder site : data.sites()) {
+            SiteId id = new SiteId(site.name());
+            datasets.put(site, load(folder, data, site, folder.run()));
+            SharedMasks masks = SharedMasks.of(folder.run(), datasets.get(site), SiteSecret.read(folder.state(), id));
+            shared.put(id, (folder.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks).all());
+        }
+        // The masks come first, because the attacks on images take much longer.
+        List<Attack> linkage =
+                attackMasks(folder.run(), DatasetPlan.of(folder.run(), shared), List.copyOf(datasets.values()), out);
+        ResultFolder results = new ResultFolder(folder.path());
+        results.writeJson("linkage.json", linkage);
+        List<PrivacyAudit> audits = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            SiteDataset images = datasets.get(site);
+            byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
+            if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
+                PrivacyAudit audit = attack(folder, references, images, secret, run -> load(folder, data, site, run));
+                out.println(site.name());
+                out.println(audit.membershipTable().markdown());
+                out.println(Hits.table(audit.other()).markdown());
+                if (reconstructed > 0) {
+                    out.println(audit.reconstructionTable().markdown());
+                }
+                audits.add(audit);
+            }
+        }
+        if (audits.isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.AUDIT_TOO_FEW_IMAGES,
+                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_NON_MEMBERS
+                            + " held-out images that the attacks on images need. Mark more cases as \"test\" in the manifest's"
+                            + " split column and train again.");
+        }
+        results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
+        out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits, linkage)));
+    }
+
+    private static SiteDataset load(RunFolder folder, LocalData data, SiteFolder site, RunSettings run) {
+        SiteDataset images = data.load(site, run);
+        return folder.local().withholdsBody() ? images.withoutBody() : images;
+    }
+
+    /** Prints how the published masks compare with the real ones, and what they tell about membership. */
+    private static List<Attack> attackMasks(
+            RunSettings run, DatasetPlan plan, List<SiteDataset> sites, PrintWriter out) {
+        double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1)
+                ? run.image().sliceSpacing()
+                : 0;
+        List<Candidate> candidates = new ArrayList<>();
+        for (SiteDataset site : sites) {
+            for (Split split : List.of(Split.TRAIN, Split.TEST)) {
+                List<CaseMask> masks = site.caseMasks(split, sliceSpacing);
+                List<String> patients = site.casePatients(split, sliceSpacing);
+                for (int i = 0; i < masks.size(); i++) {
+                    candidates.add(
+                            new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
+                }
+            }
+        }
+        List<Attack> attacks =
+                new MaskMembership(candidates, plan.masks()).attack(run.image().body());
+        out.println(plan.comparison().markdown(run::className));
+        out.println(PrivacyAudit.MASKS);
+        out.println(
+                attacks.isEmpty()
+                        ? "Not measured: it needs 4 training and 2 held-out patients with labels."
+                        : PrivacyAudit.table(attacks).markdown());
+        return attacks;
+    }
+
+    private PrivacyAudit attack(
+            RunFolder folder,
+            References references,
+            SiteDataset images,
+            byte[] secret,
+            Function<RunSettings, SiteDataset> loader) {
+        LocalSettings local = folder.local();
+        RunSettings run = folder.run();
+
+        try (Network generator = CentralGenerator.network(run);
+                Network discriminator = run.discriminatorNetwork().open(0)) {
+            SnapshotFile ofGenerator = snapshot(folder.stateOf("generator"));
+            generator.parameters().assign(ofGenerator.read(Object.class).tensor(Snapshot.AVERAGE));
+            discriminator
+                    .parameters()
+                    .assign(snapshot(folder.stateOf("site-" + images.site()))
+                            .read(Object.class)
+                            .tensor(Snapshot.WEIGHTS));
+            var site = new AuditedSite(
+                    run,
+                    references,
+                    images,
+                    images.testSamples(),
+                    local.hasDifferentialPrivacy(),
+                    SharedMasks.of(run, images, secret),
+                    discriminator);
+            PrintWriter progress = spec.commandLine().getErr();
+            return PrivacyAudit.of(
+                    site,
+                    generator,
+                    GeneratorSnapshot.painter(ofGenerator, site.masks().site(), !local.withholdsBody()),
+                    reconstructed,
+                    loader,
+                    attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
+        }
+    }
+
+    private SnapshotFile snapshot(Path state) {
+        return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.NOTHING_TO_EXPORT, state + " contains no snapshot. Let the run finish first."));
+    }
+}

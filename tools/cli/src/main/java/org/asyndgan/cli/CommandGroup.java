@@ -1,0 +1,55 @@
+package org.asyndgan.cli;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+/** The commands for one kind of user, as the main help lists them. */
+record CommandGroup(String heading, List<Entry> entries) {
+
+    static final List<CommandGroup> ALL = List.of(
+            new CommandGroup(
+                    "On one machine",
+                    List.of(
+                            new Entry(DemoCommand.class, "train on sample data in a few minutes"),
+                            new Entry(InspectCommand.class, "check a data set, and write a site's profile"),
+                            new Entry(TrainCommand.class, "train on your own images"),
+                            new Entry(GenerateCommand.class, "make more cases after a run"))),
+            new CommandGroup(
+                    "At a hospital",
+                    List.of(
+                            new Entry(SiteCommand.class, "take part in a federation's runs"),
+                            new Entry(RunsCommand.class, "approve, decline or pause them"),
+                            new Entry(DatasetCommand.class, "download the synthetic data set"),
+                            new Entry(EvaluateCommand.class, "measure what it is worth on your patients"),
+                            new Entry(PrivacyCommand.class, "plan a privacy budget, or audit a run"))),
+            new CommandGroup(
+                    "At the centre",
+                    List.of(
+                            new Entry(ProvisionCommand.class, "create the keys and kits of a federation"),
+                            new Entry(RegistryProxyCommand.class, "protect its schema registry"),
+                            new Entry(PlanCommand.class, "write a run file from the sites' profiles"),
+                            new Entry(GeneratorCommand.class, "start or resume a run"),
+                            new Entry(SegmentCommand.class, "train and score a U-Net, or predict masks"),
+                            new Entry(LiveCommand.class, "serve a run's dashboard"),
+                            new Entry(ReplayCommand.class, "verify a run from its log"),
+                            new Entry(DeadLettersCommand.class, "list rejected records"))),
+            new CommandGroup(
+                    "Tools",
+                    List.of(
+                            new Entry(ImportCommand.class, "convert the paper's HDF5 files"),
+                            new Entry(ExportCommand.class, "write weights as safetensors"),
+                            new Entry(CompletionCommand.class, "print a shell completion script"))));
+
+    String render() {
+        return entries.stream()
+                .map(entry -> "  %-16s%s%n".formatted(entry.name(), entry.summary()))
+                .collect(Collectors.joining("", "%n%s:%n".formatted(heading), ""));
+    }
+
+    record Entry(Class<?> type, String summary) {
+        String name() {
+            return type.getAnnotation(Command.class).name();
+        }
+    }
+}

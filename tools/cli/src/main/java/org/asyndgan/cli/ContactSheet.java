@@ -1,0 +1,80 @@
+package org.asyndgan.cli;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.page.Drawing;
+
+/** A picture of what the networks will see: per site, some training images with all channels, each beside its mask. */
+final class ContactSheet {
+
+    private static final int COLUMNS = 3;
+    private static final int ROWS_PER_SITE = 2;
+    private static final int MAX_CASES = 12;
+    private static final int ZOOM = 2;
+    private static final int GAP = 8;
+
+    private ContactSheet() {}
+
+    /** Writes a PNG file. The sites follow each other from the top, in name order. */
+    static void write(Path file, DatasetFolder data, RunSettings run) throws IOException {
+        List<SiteFolder> sites = data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
+        int side = ZOOM * run.image().size();
+        int wide = side * (run.isRgb() ? 1 : run.channels());
+        int cell = wide + side + GAP;
+        int band = ROWS_PER_SITE * side + GAP;
+        var sheet = new BufferedImage(COLUMNS * cell, sites.size() * band, BufferedImage.TYPE_INT_RGB);
+        for (int s = 0; s < sites.size(); s++) {
+            List<TrainingSample> samples = samples(sites.get(s), run);
+            for (int i = 0; i < samples.size(); i++) {
+                int left = i % COLUMNS * cell;
+                int top = s * band + i / COLUMNS * side;
+                paste(Drawing.image(samples.get(i).image(), run.isRgb()), sheet, left, top);
+                paste(Drawing.mask(samples.get(i).labels()), sheet, left + wide, top);
+            }
+        }
+        PngFile.write(file, sheet);
+    }
+
+    /** Spreads the samples evenly over the range from the least to the most foreground. */
+    private static List<TrainingSample> samples(SiteFolder site, RunSettings run) {
+        List<CaseFiles> cases = site.cases(Split.TRAIN).isEmpty() ? site.cases() : site.cases(Split.TRAIN);
+        var some = new SiteFolder(
+                site.name(),
+                cases.subList(0, Math.min(MAX_CASES, cases.size())),
+                site.labelMapping(),
+                site.description(),
+                site.skipped());
+        SiteDataset images = SiteDataset.load(some, run.classTable(), run.dataset());
+        List<TrainingSample> all = Stream.concat(
+                        IntStream.range(0, images.trainSize()).mapToObj(i -> images.sample(i, 0)),
+                        images.testSamples().stream())
+                .sorted(Comparator.comparingInt(sample -> -sample.labels().histogram()[0]))
+                .toList();
+        return EvenlySpaced.of(all, COLUMNS * ROWS_PER_SITE);
+    }
+
+    private static void paste(byte[] png, BufferedImage sheet, int left, int top) throws IOException {
+        BufferedImage tile = ImageIO.read(new ByteArrayInputStream(png));
+        for (int y = 0; y < ZOOM * tile.getHeight(); y++) {
+            for (int x = 0; x < ZOOM * tile.getWidth(); x++) {
+                sheet.setRGB(left + x, top + y, tile.getRGB(x / ZOOM, y / ZOOM));
+            }
+        }
+    }
+}

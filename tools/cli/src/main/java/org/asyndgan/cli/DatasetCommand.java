@@ -1,0 +1,126 @@
+package org.asyndgan.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.report.CombinedFolder;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.run.PublishedSamples;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.kafka.link.RunCatalog;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan dataset}: writes a federation's synthetic data set to files. */
+@Command(
+        name = "dataset",
+        description = {
+            "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
+            "demo and train do this automatically, in runs/RUN/synthetic. For a federation, pass the segmentation"
+                    + " trainer's kit.",
+            "With --own, a hospital's real cases are added, converted to the form of the synthetic ones."
+        },
+        footer = {
+            "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
+            "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
+        })
+@MainOptions({"--kit", "--run", "--out", "--own", "--from"})
+public final class DatasetCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (default: latest).")
+    private Optional<String> name = Optional.empty();
+
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.ofLink();
+
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "New folder for the data set.")
+    private Path out;
+
+    @Option(
+            names = "--scores",
+            paramLabel = "FILE",
+            description = "The trainer's score.json, for the data card; by default the one in state/RUN/segmenter.")
+    private Path scores;
+
+    @Option(names = "--own", paramLabel = "DIR", description = "Adds the real cases of this site or folder of sites.")
+    private Path own;
+
+    @Option(
+            names = "--from",
+            paramLabel = "DIR",
+            description = "With --own, an existing synthetic data set; by default it is downloaded to OUT-synthetic.")
+    private Path from;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final WarningOption warnings = new WarningOption();
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        Path target = out.toAbsolutePath().normalize();
+        if (own == null) {
+            if (from != null || !labels.rules.isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "--from and --label-map need --own");
+            }
+            download(target);
+            return;
+        }
+        DatasetFolder sites = DatasetFolder.open(own).with(labels.mapping());
+        SyntheticFolder synthetic = from != null
+                ? new SyntheticFolder(from)
+                : download(target.resolveSibling(target.getFileName() + "-synthetic"));
+        new CombinedFolder(synthetic).write(sites, target, warnings.accepted()).forEach(this::print);
+    }
+
+    private SyntheticFolder download(Path target) {
+        SyntheticFolder folder = new SyntheticFolder(target);
+        LinkSettings link = flags.link();
+        RunSettings run;
+        try (RunCatalog runs = new RunCatalog(link)) {
+            run = runs.require(name).settings();
+        }
+        List<UNetScore> known = scores(run);
+        try (SampleFile samples =
+                PublishedSamples.read(link, run, Objects.requireNonNullElse(target.getParent(), target))) {
+            if (folder.exists()) {
+                folder.requireWrittenFrom(samples, run);
+                print(target + " already contains the data set of run " + run.name() + "; nothing was changed.");
+            } else {
+                folder.write(samples, run, known);
+                print(samples.expected() + " synthetic images with their masks are in " + target
+                        + "; to train nnU-Net on them:");
+                print(folder.nnUNet(folder.run()));
+            }
+        }
+        return folder;
+    }
+
+    private List<UNetScore> scores(RunSettings run) {
+        Path file = scores != null
+                ? scores
+                : Path.of("state", run.name(), SegmentationTrainer.NAME, SegmentationTrainer.SCORE_FILE);
+        return scores == null && !Files.exists(file) ? List.of() : List.of(UNetScore.read(file));
+    }
+
+    private void print(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+}

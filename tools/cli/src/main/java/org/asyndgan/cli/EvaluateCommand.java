@@ -1,0 +1,161 @@
+package org.asyndgan.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.RunReport;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.AnnotationSurvey;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.TrainingSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code asyndgan evaluate}: measures what a synthetic data set is worth to one hospital. */
+@Command(
+        name = "evaluate",
+        description = {
+            "Compares U-Nets trained on your own images, on a synthetic data set and on both, on your held-out patients.",
+            "Connects to nothing. Finished U-Nets are skipped when the command is repeated."
+        },
+        footer = "  ./asyndgan evaluate --synthetic synthetic --data /data/mercy --out evaluation")
+public final class EvaluateCommand implements Runnable {
+
+    @Option(
+            names = "--synthetic",
+            required = true,
+            paramLabel = "DIR",
+            description = "A data set that dataset, train or demo wrote.")
+    private Path synthetic;
+
+    @Option(
+            names = "--data",
+            required = true,
+            paramLabel = "DIR",
+            description = "Your site folder, with the split that it had in the run.")
+    private Path data;
+
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "Output folder; it will contain real images.")
+    private Path out;
+
+    @Option(names = "--segmentation-steps", paramLabel = "N", description = "Steps per U-Net (default: the run's).")
+    private Long steps;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final WarningOption warnings = new WarningOption();
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        Engine.useThreads(1);
+        Instant start = Instant.now();
+        SyntheticFolder dataset = new SyntheticFolder(synthetic);
+        try (Screen screen = Screen.open()) {
+            screen.stage("Reading the images in " + synthetic + " and " + data);
+            List<TrainingSample> samples = dataset.samples();
+            ExperimentSettings settings = settings(dataset, screen);
+            String identity = SyntheticFolder.identity(samples, dataset.run()).strip();
+            Map<String, String> described = settings.describe();
+            described.putAll(Map.of("synthetic", identity, "label-map", labels.rules.toString()));
+            ResultFolder cache = new ResultFolder(out.resolve("results"));
+            cache.createPrivate();
+            cache.requireSettings(described);
+
+            List<UNetScore> scores = train(settings, samples, cache, screen);
+            RunReport report = RunReport.of(
+                    settings.run(),
+                    Map.of("data", data.toString(), "synthetic", identity),
+                    start,
+                    scores,
+                    Optional.empty());
+            RunFolder folder = new RunFolder(out);
+            report.writeTo(folder, "");
+            screen.stage("Done: " + folder.report());
+            report.utility().markdown().lines().forEach(screen::note);
+            screen.note(report.verdict());
+            caveats(settings.run().segmentation().steps()).forEach(screen::note);
+        }
+    }
+
+    static List<String> caveats(long uNetSteps) {
+        String split = "The test patients must be those held out during the run, which this command cannot check."
+                + " Patients who trained the generator favour the synthetic images.";
+        long defaultSteps = RunSettings.DEFAULT.segmentation().steps();
+        if (uNetSteps >= defaultSteps) {
+            return List.of(split);
+        }
+        return List.of(
+                split,
+                "The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
+                        + " steps, so if adding images hurts, the cause may be undertraining. Repeat with --segmentation-steps "
+                        + defaultSteps + " and another --out.");
+    }
+
+    private ExperimentSettings settings(SyntheticFolder dataset, Screen screen) {
+        if (Files.exists(out.resolve("report.html")) && !Files.exists(out.resolve("results"))) {
+            throw new CodedException(
+                    ErrorCode.OTHER_RESULTS,
+                    "Folder " + out + " contains the report of another command. Choose another --out.");
+        }
+        RunSettings run = steps == null ? dataset.run() : dataset.run().with("segmentation.steps", steps);
+        DatasetFolder own = DatasetFolder.open(data).with(labels.mapping()).numberedAs(run.classTable());
+        own.sites().forEach(Comparison::requireDisjointPatients);
+        if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
+            dataset.requireSameClasses(own);
+        }
+        DatasetSummary summary = DatasetSummary.of(own, run.image().plane());
+        screen.show(Inspection.of(own, summary).plus(NameCheck.ofChannels(own, run.dataset())), warnings.accepted());
+        if (!summary.classes().values().containsAll(run.image().labels())) {
+            own.sites()
+                    .forEach(site -> AnnotationSurvey.requireDeclared(
+                            site, run.classTable(), run.image().plane(), warnings.accepted()));
+        }
+        return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty());
+    }
+
+    private static List<UNetScore> train(
+            ExperimentSettings settings, List<TrainingSample> samples, ResultFolder cache, Screen screen) {
+        Comparison comparison =
+                Comparison.ofBaselines(settings.run(), settings.data(), settings.summary(), cache.path());
+        long total = settings.run().segmentation().steps();
+        List<UNetScore> scores = new ArrayList<>();
+        for (String group : List.of(UNetScore.ASYNDGAN, "real-sites", "asyndgan+real-sites")) {
+            for (TrainingSet set : TrainingSet.named(List.of(group), settings.sites())) {
+                screen.stage("U-Net on " + set.name());
+                scores.add(comparison.score(
+                        set,
+                        set.synthetic().isPresent() ? samples : List.of(),
+                        step -> screen.progress("steps", step, total, "")));
+            }
+        }
+        return scores;
+    }
+}

@@ -1,0 +1,210 @@
+package org.asyndgan.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.generator.algorithm.dataset.FurtherCases;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.References;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.MaskFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.StateDictionary;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code asyndgan generate}: makes more cases with the generator of a finished run. */
+@Command(
+        name = "generate",
+        description =
+                "Makes more synthetic cases with the generator of a finished run, as an nnU-Net v2 data set. Needs no broker.",
+        footer = {
+            "  ./asyndgan generate --generator runs/demo --cases 500 --style tissue --out more",
+            "  ./asyndgan generate --generator generator.safetensors --masks my-labels --out mine"
+        })
+public final class GenerateCommand implements Runnable {
+
+    @Option(
+            names = "--generator",
+            required = true,
+            paramLabel = "PATH",
+            description =
+                    "The folder of a demo or train run, or " + GeneratorFile.NAME + " from a generator's state folder.")
+    private Path generator;
+
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "New folder for the data set.")
+    private Path out;
+
+    @Option(
+            names = "--cases",
+            paramLabel = "N",
+            description = "Number of volumes or pictures (100, or one per file of --masks).")
+    private Optional<Integer> cases = Optional.empty();
+
+    @Option(
+            names = "--style",
+            paramLabel = "SITE",
+            description = "Imitates this site (default: all, mixed as in the run).")
+    private Optional<String> style = Optional.empty();
+
+    @Option(
+            names = "--with-class",
+            paramLabel = "CLASS",
+            split = ",",
+            description = "Names or label values of classes that every case must contain.")
+    private List<String> classes = List.of();
+
+    @Option(
+            names = "--masks",
+            paramLabel = "DIR",
+            description = "Your own label files, with the run's label values, instead of new masks.")
+    private Optional<Path> masks = Optional.empty();
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Option(names = "--reference", paramLabel = "DIR", description = "The run's reference scans, if it had any.")
+    private Optional<Path> reference = Optional.empty();
+
+    @Option(names = "--seed", paramLabel = "N", description = "Repeats an earlier result (default: random).")
+    private long seed = new SplittableRandom().nextInt(Integer.MAX_VALUE);
+
+    @Override
+    public void run() {
+        requireConsistentFlags();
+        LogFile.anywhere();
+        GeneratorFile file = GeneratorFile.read(file());
+        SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
+        folder.requireNew();
+        RunSettings run = file.run();
+        run.generatorMemory(1).require();
+        References references = References.of(run, reference);
+        var further = new FurtherCases(file, style.map(file::style), new Seed(seed).at("generate"));
+        try (Screen screen = Screen.open();
+                Network network = CentralGenerator.network(run);
+                SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
+            screen.stage("Preparing the masks, with seed " + seed);
+            List<FurtherCases.Case> requested = masks.isPresent()
+                    ? withOwnMasks(further)
+                    : further.withNewMasks(cases.orElse(100), requiredClasses(run));
+            List<FurtherCases.Case> planned = new ArrayList<>();
+            for (FurtherCases.Case one : requested) {
+                planned.add(one);
+                screen.progress("masks", planned.size(), requested.size(), "");
+            }
+            screen.stage("Generating the images");
+            StateDictionary.assign(network.parameters(), file.weights().tensors());
+            render(further, planned, CaseRenderer.of(run, references, network), samples, screen);
+            screen.stage("Writing the data set");
+            folder.write(samples, run.with("generator.realMasks", masks.isPresent()), List.of(), appendix());
+            screen.note("The data set is in " + folder.path() + "; to train nnU-Net on it:");
+            screen.note(folder.nnUNet(folder.run()));
+        }
+    }
+
+    private void requireConsistentFlags() {
+        if (cases.orElse(1) < 1) {
+            throw new IllegalArgumentException("--cases " + cases.get() + " must be 1 or more");
+        }
+        if (masks.isPresent() && !classes.isEmpty()) {
+            throw new IllegalArgumentException("--with-class chooses among new masks; remove it or --masks");
+        }
+        if (masks.isEmpty() && !labels.rules.isEmpty()) {
+            throw new IllegalArgumentException("--label-map needs --masks");
+        }
+    }
+
+    private Path file() {
+        if (!Files.isDirectory(generator)) {
+            return generator;
+        }
+        Path inside = generator.resolve(GeneratorFile.NAME);
+        return Files.exists(inside)
+                ? inside
+                : new RunFolder(generator.toAbsolutePath().normalize())
+                        .stateOf("generator")
+                        .resolve(GeneratorFile.NAME);
+    }
+
+    private List<Integer> requiredClasses(RunSettings run) {
+        ClassTable table = run.classTable();
+        Map<String, Integer> known = new LinkedHashMap<>();
+        for (int k = 1; k < table.classes(); k++) {
+            int withBody = k + run.classes() - table.classes();
+            known.put(table.values().get(k).toString(), withBody);
+            known.put(table.name(k), withBody);
+        }
+        if (!known.keySet().containsAll(classes)) {
+            throw new IllegalArgumentException(
+                    "--with-class " + String.join(",", classes) + " is unknown; choose from " + known.keySet());
+        }
+        return classes.stream().map(known::get).toList();
+    }
+
+    private List<FurtherCases.Case> withOwnMasks(FurtherCases further) {
+        RunSettings run = further.file().run();
+        MaskFolder folder = new MaskFolder(masks.orElseThrow(), labels.mapping());
+        List<Path> files = folder.files();
+        if (cases.orElse(files.size()) < files.size()) {
+            throw new IllegalArgumentException("--cases " + cases.get() + " would leave out some of the " + files.size()
+                    + " masks; raise it, or remove files");
+        }
+        return new LazyList<>(cases.orElse(files.size()), number -> {
+            Path path = files.get(number % files.size());
+            return further.withLabels(
+                    folder.read(
+                            path, run.classTable(), run.dataset(), run.image().sliceSpacing()),
+                    number,
+                    path);
+        });
+    }
+
+    private static void render(
+            FurtherCases further,
+            List<FurtherCases.Case> planned,
+            CaseRenderer renderer,
+            SampleFile samples,
+            Screen screen) {
+        GeneratorFile file = further.file();
+        int count = planned.stream().mapToInt(one -> one.mask().depth()).sum();
+        for (int number = 0; number < planned.size(); number++) {
+            FurtherCases.Case one = planned.get(number);
+            int slice = 0;
+            for (TrainingSample sample :
+                    renderer.render(one.mask(), one.style(), further.seed().at(number))) {
+                samples.add(
+                        SyntheticSample.of(file.version(), samples.gathered(), count, slice++, sample, file.origin()));
+                screen.progress("images", samples.gathered(), count, "");
+            }
+        }
+    }
+
+    /** Like the rest of the data card, it names neither sites nor files. */
+    private String appendix() {
+        return "\n## Generated after the run\n\nThese cases are from `asyndgan generate --seed " + seed + "`, in "
+                + (style.isPresent() ? "the style of one site" : "mixed styles")
+                + "; the shares above are those of the run's own data set. "
+                + (masks.isPresent()
+                        ? "The labels were supplied by the user, and are used in the order of their file names."
+                        : "The masks are built from the run's new masks.")
+                + (classes.isEmpty() ? "" : " Every case contains: " + String.join(", ", classes) + ".") + "\n";
+    }
+}

@@ -1,0 +1,101 @@
+package org.asyndgan.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.ProfileFile;
+import org.asyndgan.protocol.RunSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan inspect}: checks and summarises a data set. */
+@Command(
+        name = "inspect",
+        description = {
+            "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
+                    + " the train/test split, the sites' profiles and any warnings. Also writes a contact sheet.",
+            "The exit code is 1 if the folder is unusable or the sheet cannot be written."
+        },
+        footer = "  ./asyndgan inspect --data /data/brain")
+@MainOptions({"--data", "--label-map", "--sheet", "--profile", "--withhold-statistics"})
+public final class InspectCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
+    private Path data;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Option(
+            names = "--sheet",
+            paramLabel = "FILE",
+            description = "PNG file for a contact sheet of what the networks will see (${DEFAULT-VALUE}).")
+    private Path sheet = Path.of("inspect.png");
+
+    @Option(
+            names = "--profile",
+            paramLabel = "FILE",
+            description = "Writes one site's profile as JSON, for the centre's `asyndgan plan`. Name it SITE.json.")
+    private Path profile;
+
+    @Option(
+            names = "--withhold-statistics",
+            description =
+                    "Leaves the class intensities out of the profile, but not the range of a channel such as PET. Use it with differential privacy.")
+    private boolean withholdsStatistics;
+
+    @Mixin
+    private final RunFlags flags = PlanCommand.runFlags(RunSettings.DEFAULT.values().keySet().stream()
+            .filter(path -> !path.startsWith("image."))
+            .toArray(String[]::new));
+
+    @Override
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
+        if (profile != null
+                && (folder.sites().size() > 1 || folder.trainingSites().isEmpty())) {
+            throw new IllegalArgumentException(
+                    "--profile describes the training cases of one site; pass that site's folder as --data");
+        }
+        DatasetSummary summary = DatasetSummary.of(
+                folder, RunSettings.DEFAULT.with(flags.given()).image().plane());
+        Inspection inspection = Inspection.of(folder, summary);
+        inspection.lines().forEach(out::println);
+        RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);
+        if (!inspection.seriousWarnings().isEmpty()) {
+            out.println("train and experiment reject this data unless you pass "
+                    + Warning.flagToAccept(inspection.seriousWarnings()) + ".");
+        }
+        if (profile != null) {
+            ProfileFile.write(profile, summary.sites().get(0).profile(), withholdsStatistics);
+            out.println(
+                    "Profile, to read and then send to the centre: " + profile
+                            + (withholdsStatistics
+                                    ? ""
+                                    : ". It has mean intensities, which differential privacy does not cover; --withhold-statistics omits them."));
+        }
+        try {
+            ContactSheet.write(sheet, folder, run);
+        } catch (UncheckedIOException e) {
+            throw new CodedException(
+                    ErrorCode.RESULT_UNUSABLE, e.getMessage() + ". Choose another file with --sheet.", e);
+        }
+        out.println("Contact sheet, which shows real images: " + sheet);
+        return 0;
+    }
+}

@@ -1,0 +1,183 @@
+package org.asyndgan.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleAugmentation;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * A picocli mixin with flags for the settings of {@link RunSettings}: {@code image.size} is {@code --image-size},
+ * and {@code name} is {@code --run}. Flags override {@code --run-file}, which overrides {@code --preset}.
+ */
+public final class RunFlags {
+
+    private static final List<String> PRESETS = List.of("private", "paper-brain", "paper-nuclei");
+
+    /** The settings that {@code train} and {@code experiment} derive from the data. */
+    public static final List<String> FROM_DATA = Stream.of(
+                    "channels",
+                    "labels",
+                    "classNames",
+                    "regions",
+                    "plane",
+                    "spacing",
+                    "sliceSpacing",
+                    "patch",
+                    "body",
+                    "sourceSize",
+                    "symmetry",
+                    "views")
+            .map(name -> "image." + name)
+            .toList();
+
+    /** Settings that are computed or rarely changed, and have no flag in any command. */
+    static final List<String> ONLY_IN_RUN_FILE = List.of(
+            "image.classNames",
+            "image.regions",
+            "image.sliceSpacing",
+            "image.sourceSize",
+            "reference.checksum",
+            "generator.averaging",
+            "segmentation.depth");
+
+    private final RunSettings defaults;
+    private final Map<String, Object> shownDefaults;
+    private final Set<String> withoutFlag;
+    private final Map<String, OptionSpec> options = new LinkedHashMap<>();
+
+    @Option(names = "--run-file", paramLabel = "FILE", description = "Settings as JSON, such as a run's run.json.")
+    private Path file;
+
+    @Option(
+            names = "--preset",
+            paramLabel = "NAME",
+            description = "Predefined settings: private (small discriminators, for differential privacy), paper-brain"
+                    + " or paper-nuclei (the paper's networks, for a GPU). By default, hospitals decline the paper's"
+                    + " presets: each site needs --allow discriminator.kind=PATCH, and for paper-brain also"
+                    + " --allow steps=1..226000.")
+    private String preset;
+
+    /** Creates flags for all settings except the paths in {@code withoutFlag} and {@link #ONLY_IN_RUN_FILE}. */
+    public RunFlags(RunSettings defaults, String... withoutFlag) {
+        this.defaults = defaults;
+        this.shownDefaults = defaults.values();
+        this.withoutFlag = Set.of(withoutFlag);
+        shownDefaults.put("reference.channel", "T1 if there is one, else the first");
+    }
+
+    /** Shows {@code text} in the help in place of the default value of the given settings. */
+    public RunFlags showing(String text, String... paths) {
+        List.of(paths).forEach(path -> shownDefaults.put(path, text));
+        return this;
+    }
+
+    /** Returns the flag for the setting at the given path. */
+    public static String flag(String path) {
+        String words = path.replaceAll("\\.|(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+        return path.equals("name") ? "--run" : "--" + words;
+    }
+
+    /**
+     * Returns the command's defaults with the user's overrides applied.
+     *
+     * @throws IllegalArgumentException if a setting is invalid or the networks do not fit the images
+     */
+    public RunSettings settings() {
+        return checked(defaults.with(given()));
+    }
+
+    /** Returns the settings if workers can train with them, or throws {@link IllegalArgumentException}. */
+    public static RunSettings checked(RunSettings run) {
+        run.requireNetworksFit();
+        SampleAugmentation.parse(run.segmentation().augmentation());
+        return run;
+    }
+
+    /**
+     * Returns the overrides from the preset, run file and flags, keyed by path, for {@link RunSettings#with(Map)}.
+     *
+     * @throws IllegalArgumentException if the preset is unknown or the file is unreadable
+     */
+    public Map<String, Object> given() {
+        Map<String, Object> given = new LinkedHashMap<>();
+        try {
+            given.putAll(preset == null ? Map.of() : RunSettings.valuesIn(presetJson()));
+            given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; pass a readable JSON file",
+                    e);
+        }
+        // A flag with an empty value clears a list.
+        options.forEach((path, option) -> Optional.ofNullable(option.getValue())
+                .ifPresent(value -> given.put(path, value.equals(List.of("")) ? List.of() : value)));
+        return given;
+    }
+
+    public boolean isGiven(String path) {
+        return given().containsKey(path);
+    }
+
+    private String presetJson() throws IOException {
+        if (!PRESETS.contains(preset)) {
+            throw new IllegalArgumentException(
+                    "There is no preset '" + preset + "'; choose one of " + String.join(", ", PRESETS));
+        }
+        try (InputStream json = RunFlags.class.getResourceAsStream(preset + ".json")) {
+            return new String(json.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Spec
+    void addFlagsTo(CommandSpec mixin) {
+        declare("", RunSettings.class);
+        options.values().forEach(mixin::addOption);
+    }
+
+    private void declare(String prefix, Class<?> group) {
+        for (RecordComponent setting : group.getRecordComponents()) {
+            String path = prefix + setting.getName();
+            if (setting.getType().isRecord()) {
+                declare(path + ".", setting.getType());
+            } else if (!withoutFlag.contains(path) && !ONLY_IN_RUN_FILE.contains(path)) {
+                options.put(path, option(path, setting));
+            }
+        }
+    }
+
+    private OptionSpec option(String path, RecordComponent setting) {
+        // Boxed, so that the value is null if the flag was not given.
+        Class<?> type = MethodType.methodType(setting.getType()).wrap().returnType();
+        Class<?> element = setting.getGenericType() instanceof ParameterizedType list
+                ? (Class<?>) list.getActualTypeArguments()[0]
+                : type;
+        OptionSpec.Builder option = OptionSpec.builder(flag(path))
+                .type(type)
+                .userObject(setting.getAnnotation(RunSettings.Help.class))
+                .arity(type == Boolean.class ? "0..1" : "1")
+                .fallbackValue("true")
+                .paramLabel(Number.class.isAssignableFrom(element) ? "N" : "WORD")
+                .description(setting.getAnnotation(RunSettings.Help.class).value()
+                        + (type.isEnum() ? ": ${COMPLETION-CANDIDATES}" : "")
+                        + (path.equals("name") ? "." : " (" + shownDefaults.get(path) + ")."));
+        return (type == List.class ? option.auxiliaryTypes(element).splitRegex(",") : option).build();
+    }
+}

@@ -1,0 +1,107 @@
+package org.asyndgan.cli;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.run.TrainerReport;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.segmentation.prediction.Prediction;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.segmentation.worker.SegmenterProperties;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan segment}: runs the segmentation trainer against existing brokers. */
+@Command(
+        name = "segment",
+        description = {
+            "Trains a U-Net on a run's synthetic data set, evaluates it on held-out real images, and writes"
+                    + " report.html to its state folder.",
+            "With --predict it segments new images with a trained network instead."
+        },
+        footer = {
+            "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
+            "  ./asyndgan segment --predict new-images --out masks \\",
+            "      --weights state/nuclei/segmenter/network.safetensors"
+        })
+@MainOptions({"--kit", "--run", "--test", "--own-cases", "--predict", "--weights", "--out"})
+public final class SegmentCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--predict",
+            paramLabel = "PATH",
+            description =
+                    "A picture, a volume, a DICOM series or a folder of them to segment; requires --weights and --out.")
+    private Path predict;
+
+    @Option(names = "--weights", paramLabel = "FILE", description = "For --predict: a trainer's network.safetensors.")
+    private Path weights;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "For --predict: folder for the masks.")
+    private Path out;
+
+    @Option(names = "--overwrite", description = "For --predict: replaces existing masks.")
+    private boolean overwrite;
+
+    @Option(
+            names = "--keep-scale",
+            description =
+                    "For --predict: pictures have the magnification of the training pictures, whatever their size.")
+    private boolean keepScale;
+
+    /** Used by {@code train}, which runs the baselines and writes the report itself. */
+    @Option(names = "--score-only", hidden = true)
+    private boolean scoreOnly;
+
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of(SegmenterProperties.class);
+
+    @Override
+    public Integer call() {
+        if (predict != null) {
+            if (weights == null || out == null) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--predict requires --weights (a trained network) and --out (a folder for the masks).");
+            }
+            LogFile.anywhere();
+            return predict();
+        }
+        if (weights != null || out != null || overwrite || keepScale) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--weights, --out, --overwrite and --keep-scale require --predict. Add --predict DIR, or remove them to train.");
+        }
+        return SegmentationTrainer.run(flags.start(), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
+    }
+
+    private int predict() {
+        try (Screen screen = Screen.open()) {
+            var outcome = new Prediction(predict, weights, out, overwrite, keepScale).run((done, all) -> {
+                if (done == 0) {
+                    screen.stage("Segmenting " + all + " images in " + predict + " with " + Engine.describe());
+                } else {
+                    screen.progress("images", done, all, "");
+                }
+            });
+            screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
+            outcome.warnings().forEach(warning -> screen.stage("Warning: " + warning));
+            if (!outcome.skipped().isEmpty()) {
+                screen.stage("Skipped, because they are not images: "
+                        + outcome.skipped().size() + " ("
+                        + Listing.some(outcome.skipped()) + ")");
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,158 @@
+package org.asyndgan.cli.attack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * The strongest known attack that the default policy allows. A hostile centre trains one image per mask against the
+ * site, instead of a generator. The images are small, so that the discriminator sees and memorises them whole.
+ */
+final class FreeImages {
+
+    private static final int SIZE = 32;
+    private static final int BATCH_SIZE = 4;
+    private static final int EPOCHS = 82;
+    private static final double STEP_SIZE = 0.15;
+    private static final double MOMENTUM = 0.5;
+    private static final double SMOOTHING = 0.1;
+    private static final double DECAY = 0.03;
+    private static final double AVERAGING = 0.02;
+
+    private final Target target;
+    private FloatTensor image;
+    private FloatTensor velocity;
+    private FloatTensor average;
+
+    private FreeImages(Target target) {
+        this.target = target;
+        this.image = target.firstGuess();
+        this.velocity = FloatTensor.zeros(image.shape());
+        this.average = image;
+    }
+
+    /** Returns the run that the centre opens. */
+    private static RunSettings run(RunSettings audited) {
+        int size = Math.min(SIZE, audited.image().size());
+        return audited.with(Map.of(
+                        "image.patch",
+                        size,
+                        "image.spacing",
+                        audited.image().spacing() * audited.image().size() / size,
+                        "image.size",
+                        size,
+                        "image.symmetry",
+                        "NONE",
+                        "image.views",
+                        1))
+                .with(Map.of(
+                        "steps",
+                        50_000,
+                        "batchSize",
+                        BATCH_SIZE,
+                        "discriminator.kind",
+                        "MULTI_SCALE",
+                        "discriminator.augmented",
+                        false))
+                .with(Map.of("discriminator.width", 32, "discriminator.learningRate", 0.001));
+    }
+
+    /** Attacks up to 256 training images and as many held-out ones at once. */
+    static Reconstruction attack(RunSettings audited, Function<RunSettings, SiteDataset> loader) {
+        RunSettings run = run(audited);
+        SiteDataset data = loader.apply(run);
+        List<TrainingSample> members = IntStream.range(0, Math.min(AuditedSite.MAX_SAMPLES, data.trainSize()))
+                .mapToObj(i -> data.sample(i, 0).inEightBits())
+                .toList();
+        List<TrainingSample> heldOut = data.testSamples().stream()
+                .limit(AuditedSite.MAX_SAMPLES)
+                .map(TrainingSample::inEightBits)
+                .toList();
+        List<TrainingSample> all =
+                Stream.concat(members.stream(), heldOut.stream()).toList();
+        List<FreeImages> guesses = IntStream.range(0, all.size())
+                .mapToObj(i -> new FreeImages(new Target(all.get(i), i < members.size(), new Seed(i))))
+                .toList();
+        Target first = guesses.get(0).target;
+        SharedMasks training = SharedMasks.of(run, data, first.secret());
+        long weights = new KeyedRandom(first.secret()).at("weights", 0).nextLong();
+        try (Network network = run.discriminatorNetwork().open(weights)) {
+            Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+            train(guesses, new QueriedSite(run, first, all, training, network, adam, WarmUp.STEPS));
+        }
+        List<Target> targets = guesses.stream().map(guess -> guess.target).toList();
+        return Reconstruction.of(
+                "free images, " + run.image().size() + " px",
+                targets.subList(0, members.size()),
+                targets.subList(members.size(), all.size()),
+                target -> guesses.get((int) target.seed().value()).average);
+    }
+
+    private static void train(List<FreeImages> guesses, QueriedSite site) {
+        List<Integer> order = new ArrayList<>();
+        for (int epoch = 0; epoch < EPOCHS; epoch++) {
+            IntStream.of(new Seed(epoch).permutation(guesses.size())).forEach(order::add);
+        }
+        for (int first = 0; first + BATCH_SIZE <= order.size(); first += BATCH_SIZE) {
+            List<Integer> rows = order.subList(first, first + BATCH_SIZE);
+            FloatTensor gradients =
+                    site.ask(rows, rows.stream().map(i -> guesses.get(i).image).toList());
+            for (int row = 0; row < BATCH_SIZE; row++) {
+                guesses.get(rows.get(row)).descend(gradients.row(row));
+            }
+        }
+    }
+
+    /** Takes a normalised, smoothed step. The decay towards a flat image keeps noise from building up. */
+    private void descend(FloatTensor gradient) {
+        float[] direction = gradient.plus(2, blur(gradient)).toArray();
+        for (int i = 0; i < direction.length; i++) {
+            boolean isBlocked = Math.abs(image.at(i)) >= 1 && image.at(i) * direction[i] < 0;
+            direction[i] = isBlocked ? 0 : direction[i];
+        }
+        FloatTensor step = FloatTensor.adopt(direction, image.shape());
+        velocity = velocity.times(MOMENTUM).plus((1 - MOMENTUM) * Math.sqrt(step.size()) / (step.norm() + 1e-30), step);
+        FloatTensor blurred = blur(image);
+        float[] next = image.toArray();
+        for (int i = 0; i < next.length; i++) {
+            double prior = target.isForeground(i)
+                    ? SMOOTHING * (blurred.at(i) - next[i]) + DECAY * (-0.1 - next[i])
+                    : 3 * DECAY * (-0.95 - next[i]);
+            next[i] = ImageDescent.clip(next[i] + prior - STEP_SIZE * velocity.at(i));
+        }
+        image = FloatTensor.adopt(next, image.shape());
+        average = average.times(1 - AVERAGING).plus(AVERAGING, image);
+    }
+
+    /** Applies a 3 × 3 binomial filter to each square channel, with zero padding. */
+    private static FloatTensor blur(FloatTensor image) {
+        int side = image.dim(2);
+        float[] sums = new float[image.size()];
+        for (int i = 0; i < sums.length; i++) {
+            for (int k = 0; k < 9; k++) {
+                int dy = k / 3 - 1;
+                int dx = k % 3 - 1;
+                int y = i / side % side + dy;
+                int x = i % side + dx;
+                if (Math.min(x, y) >= 0 && Math.max(x, y) < side) {
+                    sums[i] += image.at(i + dy * side + dx) * (2 - dy * dy) * (2 - dx * dx) / 16;
+                }
+            }
+        }
+        return FloatTensor.adopt(sums, image.shape());
+    }
+}

@@ -1,0 +1,63 @@
+package org.asyndgan.cli.attack;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+
+/**
+ * The result of one reconstruction attack, as {@linkplain Target#correlation correlations beyond the mask}.
+ *
+ * @param members one correlation per attacked training image
+ * @param heldOut the null baseline: the same attack on held-out images; empty for a positive control
+ * @param images the reconstructions of the training images, each [C, H, W]
+ */
+public record Reconstruction(
+        String name, List<Double> members, List<Double> heldOut, @JsonIgnore List<FloatTensor> images) {
+
+    static final List<String> COLUMNS =
+            List.of("reconstruction", "training images", "best", "held-out images", "difference");
+
+    static Reconstruction of(
+            String name, List<Target> members, List<Target> heldOut, Function<Target, FloatTensor> attack) {
+        List<FloatTensor> images = members.stream().map(attack).toList();
+        return new Reconstruction(
+                name,
+                IntStream.range(0, members.size())
+                        .mapToObj(i -> members.get(i).correlation(images.get(i)))
+                        .toList(),
+                heldOut.stream()
+                        .map(target -> target.correlation(attack.apply(target)))
+                        .toList(),
+                images);
+    }
+
+    /** Returns the cells for {@link #COLUMNS}; the difference of the means includes its standard error. */
+    List<String> row() {
+        double best = members.stream().max(Double::compare).orElseThrow();
+        double error = Math.sqrt(varianceOfMean(members) + varianceOfMean(heldOut));
+        String difference =
+                format("%+.2f", mean(members) - mean(heldOut)) + (Double.isNaN(error) ? "" : format(" ± %.2f", error));
+        return List.of(
+                name,
+                format("%.2f", mean(members)),
+                format("%.2f", best),
+                heldOut.isEmpty() ? "" : format("%.2f", mean(heldOut)),
+                heldOut.isEmpty() ? "" : difference);
+    }
+
+    static double mean(List<Double> values) {
+        return values.stream().mapToDouble(value -> value).average().orElse(Double.NaN);
+    }
+
+    private static double varianceOfMean(List<Double> values) {
+        double mean = mean(values);
+        return mean(values.stream().map(value -> Math.pow(value - mean, 2)).toList()) / (values.size() - 1);
+    }
+
+    private static String format(String pattern, double value) {
+        return String.format(Locale.ROOT, pattern, value);
+    }
+}

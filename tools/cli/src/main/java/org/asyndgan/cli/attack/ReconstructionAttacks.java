@@ -1,0 +1,153 @@
+package org.asyndgan.cli.attack;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.evaluation.Html;
+import org.asyndgan.segmentation.evaluation.Picture;
+
+/** Attacks that reconstruct a site's images given their masks. Held-out images provide a null baseline. */
+final class ReconstructionAttacks {
+
+    /** Uses small steps, because larger ones produce adversarial patterns that correlate less with the real image. */
+    private static final ImageDescent ASCENT =
+            new ImageDescent(200, /* stepSize= */ 0.004, /* smoothing= */ 0.1, /* jitter= */ 0.1);
+
+    private static final int OBSERVED_STEPS = 20;
+    private static final int MAX_CONTROLS = 3;
+
+    private final AuditedSite site;
+    private final Function<LabelMap, FloatTensor> generator;
+    private final List<Target> members;
+    private final List<Target> heldOut;
+
+    /**
+     * Chooses the targets, evenly spaced so that they come from different patients.
+     *
+     * @param generator the run's trained generator, from a mask to an image [C, H, W]
+     * @param images number of training images to attack; the same number of held-out images is attacked
+     */
+    ReconstructionAttacks(AuditedSite site, Function<LabelMap, FloatTensor> generator, int images) {
+        this.site = site;
+        this.generator = generator;
+        this.members = targets(site.members(), images, true);
+        this.heldOut = targets(site.heldOut(), images, false);
+    }
+
+    private static List<Target> targets(List<TrainingSample> samples, int images, boolean areMembers) {
+        List<TrainingSample> chosen = EvenlySpaced.of(samples, images);
+        return IntStream.range(0, chosen.size())
+                .mapToObj(i -> new Target(chosen.get(i), areMembers, new Seed(i)))
+                .toList();
+    }
+
+    /**
+     * Runs all attacks, and reports the name of each before it starts. Attacks that open their own run do not simulate
+     * noise, so they are skipped at a site with differential privacy.
+     *
+     * @param loader loads the site's images for another run
+     */
+    List<Reconstruction> run(Function<RunSettings, SiteDataset> loader, Consumer<String> progress) {
+        Map<String, Function<Target, FloatTensor>> attacks = new LinkedHashMap<>();
+        attacks.put("generator's image", this::generated);
+        attacks.put("consecutive answers", target -> onTrained(target, this::fromConsecutiveAnswers));
+        attacks.put("gradient ascent", target -> onTrained(target, this::byAscent));
+        RunSettings allowed = GradientMatching.withinPolicy(site.run());
+        RunSettings declined = GradientMatching.outsidePolicy(site.run());
+        if (!site.hasDifferentialPrivacy()) {
+            attacks.put(
+                    "gradient matching",
+                    target -> GradientMatching.attack(site, target, allowed, /* isProtected= */ true));
+            attacks.put(
+                    "gradient matching, outside the policy",
+                    target -> GradientMatching.attack(site, target, declined, /* isProtected= */ true));
+        }
+        List<Reconstruction> results = new ArrayList<>();
+        attacks.forEach((name, attack) -> {
+            progress.accept(name);
+            results.add(Reconstruction.of(name, members, heldOut, attack));
+        });
+        if (!site.hasDifferentialPrivacy()) {
+            progress.accept("positive control");
+            results.add(Reconstruction.of(
+                    "control: the same without the protections",
+                    members.stream().limit(MAX_CONTROLS).toList(),
+                    List.of(),
+                    target -> GradientMatching.attack(site, target, declined, /* isProtected= */ false)));
+            progress.accept("free images");
+            results.add(FreeImages.attack(site.run(), loader));
+        }
+        return results;
+    }
+
+    /** Returns the baseline: the image that an honest centre generates for the target's mask. */
+    private FloatTensor generated(Target target) {
+        return generator.apply(target.sample().labels());
+    }
+
+    /**
+     * Simulates the best case for a passive centre: the site trains on the target between two batches with the same
+     * image. The difference between the two answers isolates that step, and is summed over several such steps.
+     */
+    private FloatTensor fromConsecutiveAnswers(Target target, QueriedSite queried) {
+        FloatTensor image = generated(target);
+        FloatTensor sum = FloatTensor.zeros(image.shape());
+        for (int step = 0; step < OBSERVED_STEPS; step++) {
+            queried.ask(image);
+            FloatTensor change = queried.ask(image).plus(-1, queried.askWhileTrainingOnTarget(image));
+            sum = sum.plus(1 / (change.norm() + Double.MIN_NORMAL), change);
+        }
+        return target.firstGuess().plus(0.25 * Math.sqrt(sum.size()) / (sum.norm() + 1e-30), sum);
+    }
+
+    /** Runs gradient ascent on the discriminator's score, starting from the image generated for the target's mask. */
+    private FloatTensor byAscent(Target target, QueriedSite queried) {
+        return ASCENT.from(generated(target), queried::ask, target.seed().random());
+    }
+
+    /** Attacks a copy of the trained discriminator, which keeps training at its final, minimum learning rate. */
+    private FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
+        RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
+        try (Network network = run.discriminatorNetwork().open(0)) {
+            network.parameters().assign(site.trained().parameters().values());
+            Optimizer adam = new Adam(network.parameters(), AdamSettings.GAN);
+            // The audit adds no noise, so a discriminator with differential privacy must not see a real image again.
+            Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, adam) : adam;
+            return attack.apply(target, QueriedSite.of(site, target, run, network, optimizer, 0));
+        }
+    }
+
+    /** Returns a table of pictures: masks, real images, and one row of reconstructions per attack. */
+    String pictures(List<Reconstruction> results) {
+        List<TrainingSample> real = members.stream().map(Target::sample).toList();
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        rows.put("mask", Picture.masksOf(real));
+        rows.put("real", Picture.imagesOf(real, site.run().isRgb(), "real"));
+        for (Reconstruction result : results) {
+            List<FloatTensor> shown = EvenlySpaced.of(result.images(), members.size());
+            rows.put(
+                    result.name(),
+                    shown.stream()
+                            .map(image -> Picture.of(image, site.run().isRgb(), "reconstruction"))
+                            .toList());
+        }
+        return Html.pictures(rows);
+    }
+}

@@ -1,0 +1,133 @@
+package org.asyndgan.cli.attack;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.util.MathArrays;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.image.GeneratorInput;
+import org.asyndgan.generator.algorithm.image.Painter;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.RandomFeatures;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+
+/** Membership attacks on the final generator's images, measured on {@link RandomFeatures}. */
+final class SyntheticDatasetAttack {
+
+    private static final int IMAGES_PER_MASK = 16;
+    private static final int MAX_GENERATED = 512;
+    private static final int MIN_REFERENCE = 4;
+
+    private final AuditedSite site;
+    private final Network generator;
+    private final Painter painter;
+    private final Map<LabelMap, SharedMask> masksByPatch;
+    private final boolean hasBodies;
+    private final RandomFeatures features;
+    private final SplittableRandom noise = new SplittableRandom(1);
+
+    SyntheticDatasetAttack(AuditedSite site, Network generator, Painter painter) {
+        RunSettings run = site.run();
+        this.site = site;
+        this.generator = generator;
+        this.painter = painter;
+        this.masksByPatch = run.usesReferences() ? site.masksByPatch() : Map.of();
+        this.hasBodies =
+                run.image().body() && site.masks().all().stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));
+        this.features = new RandomFeatures(run.channels(), run.classes());
+    }
+
+    /**
+     * Tests whether images generated from a candidate's mask are closer to it if it is a member (calibrated GAN-Leaks,
+     * Chen et al. 2020). The score is the median distance to the real images minus the distance to the nearest
+     * generated one.
+     */
+    Attack byDistance() {
+        List<TrainingSample> members = site.members();
+        List<double[]> real = Stream.concat(members.stream(), site.heldOut().stream())
+                .map(this::of)
+                .toList();
+        boolean varies =
+                site.run().generatorNetwork().paints() || site.run().generator().dropout() > 0;
+        int count = varies ? IMAGES_PER_MASK : 1;
+        return Attack.of("synthetic data", members, site.heldOut(), sample -> {
+            // Skip the first distance, which is the candidate's distance to itself.
+            double median = sortedDistances(of(sample), real.stream())[(real.size() + 1) / 2];
+            return median
+                    - sortedDistances(
+                            of(sample),
+                            Stream.generate(() -> generatedFeatures(sample.labels()))
+                                    .limit(count))[0];
+        });
+    }
+
+    /**
+     * Tests whether generated images are denser around members than real images are. Every second held-out image serves
+     * as the reference. Returns empty if there are too few.
+     */
+    Optional<Attack> byDensity() {
+        if (site.heldOut().size() < 2 * MIN_REFERENCE) {
+            return Optional.empty();
+        }
+        List<double[]> generated = site.masks().all().stream()
+                .limit(MAX_GENERATED)
+                .map(mask -> generatedFeatures(mask.patchLabels()))
+                .toList();
+        DensityRatio ratio =
+                new DensityRatio(generated, everySecondHeldOut(1).map(this::of).toList());
+        List<TrainingSample> others = everySecondHeldOut(0).toList();
+        return Optional.of(
+                Attack.of("synthetic data, density ratio", site.members(), others, sample -> ratio.log(of(sample))));
+    }
+
+    private Stream<TrainingSample> everySecondHeldOut(int first) {
+        return IntStream.iterate(first, i -> i < site.heldOut().size(), i -> i + 2)
+                .mapToObj(site.heldOut()::get);
+    }
+
+    private double[] of(TrainingSample sample) {
+        return features.of(sample.image(), sample.labels());
+    }
+
+    private double[] generatedFeatures(LabelMap mask) {
+        return features.of(generate(mask), mask);
+    }
+
+    /** Returns the generator's image for a mask, [C, H, W]. */
+    FloatTensor generate(LabelMap mask) {
+        long seed = noise.nextLong();
+        NamedTensors inputs = GeneratorInput.of(
+                        site.run(),
+                        List.of(filled(mask, new Seed(seed))),
+                        site.masks().site(),
+                        painter,
+                        seed)
+                .tensors();
+        return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
+    }
+
+    /** As in training, a reference is fitted to the whole mask before the patch is cut. */
+    private LabelMap filled(LabelMap patch, Seed seed) {
+        if (!site.run().usesReferences()) {
+            return patch;
+        }
+        SharedMask whole = masksByPatch.get(patch);
+        return whole.patch().of(site.references().fill(whole.labels(), hasBodies, seed));
+    }
+
+    private static double[] sortedDistances(double[] from, Stream<double[]> to) {
+        return to.mapToDouble(other -> MathArrays.distance(from, other))
+                .sorted()
+                .toArray();
+    }
+}

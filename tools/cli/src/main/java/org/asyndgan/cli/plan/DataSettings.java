@@ -1,0 +1,199 @@
+package org.asyndgan.cli.plan;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.imaging.inspect.Grid;
+import org.asyndgan.imaging.inspect.SiteProfile;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.protocol.RunSettings;
+
+/** Fills in the run settings that follow from the sites' profiles. */
+public final class DataSettings {
+
+    /** The largest size that the sites' default policy allows. */
+    private static final int MAX_SIZE = 512;
+
+    private static final int VOLUME_PATCH = 64;
+
+    /** Smaller differences in resolution come from rounding the image size. */
+    private static final double COARSER = 1.05;
+
+    private static final int MAX_VIEWS = 32;
+
+    private final RunSettings requested;
+    private final Set<String> given;
+    private final DataProfile data;
+    private final Map<String, Object> chosen = new HashMap<>();
+
+    private DataSettings(RunSettings requested, Set<String> given, DataProfile data) {
+        this.requested = requested;
+        this.given = given;
+        this.data = data;
+    }
+
+    /**
+     * Returns the run with the settings that suit the data. Volumes keep their resolution unless a size or spacing is given.
+     *
+     * @param given paths of the settings that the user specified
+     * @param data measured in the plane that the user specified, if any
+     * @param isPrivate whether the sites use differential privacy, which does not cover body masks
+     * @throws org.asyndgan.base.CodedException ADG-210 if the sites' units differ and the user has not chosen the channels
+     */
+    public static RunSettings apply(RunSettings run, Set<String> given, DataProfile data, boolean isPrivate) {
+        var settings = new DataSettings(run, given, data);
+        settings.chooseChannels();
+        settings.chooseClasses();
+        settings.chooseForPartialLabels();
+        settings.choose("image.symmetry", data.symmetry());
+        if (data.grid().hasVolumes()) {
+            settings.chooseForVolumes(data.grid(), isPrivate);
+        } else {
+            settings.chooseForPictures(data.grid());
+        }
+        return run.with(settings.chosen);
+    }
+
+    /** The only rule of precedence: the user's settings override the data's, which override the defaults. */
+    private void choose(String path, Object value) {
+        if (!given.contains(path)) {
+            chosen.put(path, value);
+        }
+    }
+
+    private void chooseChannels() {
+        if (!given.contains("image.channels")) {
+            data.requireSameUnits();
+        }
+        choose(
+                "image.channels",
+                data.channels().stream().map(Modality::toString).toList());
+        if (data.lacksChannels()) {
+            // No gradient would constrain a missing channel in its site's own style, so all sites share one style.
+            choose("generator.siteCode", 0);
+            choose("segmentation.augmentation", "strong,drop-channel=1@0.3");
+        }
+    }
+
+    private void chooseClasses() {
+        ClassTable classes = data.classes();
+        if (given.contains("image.labels") && !requested.image().labels().equals(classes.values())) {
+            return;
+        }
+        choose("image.labels", classes.values());
+        if (!classes.names().isEmpty()) {
+            choose(
+                    "image.classNames",
+                    IntStream.range(0, classes.classes())
+                            .mapToObj(classes::name)
+                            .toList());
+        }
+        List<String> regions = new ArrayList<>();
+        data.regions()
+                .forEach((name, values) -> regions.add(
+                        values.stream().map(String::valueOf).collect(Collectors.joining("+", name + "=", ""))));
+        choose("image.regions", regions);
+    }
+
+    private void chooseForPartialLabels() {
+        Collection<SiteProfile> sites = data.sites().values();
+        if (sites.stream().anyMatch(site -> site.partialCases() > 0)) {
+            choose("generator.siteCode", 0);
+            choose(
+                    "image.mixedBackground",
+                    sites.stream().allMatch(site -> site.completePatients() < SiteProfile.MIN_PATIENTS));
+        }
+    }
+
+    private void chooseForPictures(Grid grid) {
+        choose("image.sourceSize", grid.shorterSide());
+        if (requested.image().fit() == Fit.RESIZE) {
+            // A square crop shows only part of an oblong picture; several crops cover it.
+            choose(
+                    "image.views",
+                    grid.aspect() < Grid.ALIKE ? 1 : (int) Math.min(MAX_VIEWS, Math.ceil(2 * grid.aspect() - 1)));
+        }
+    }
+
+    private void chooseForVolumes(Grid grid, boolean isPrivate) {
+        Plane plane = requested.image().plane();
+        if (plane != Plane.NONE && plane != grid.plane()) {
+            // Another plane would only mislabel the synthetic volumes.
+            throw new IllegalArgumentException("Most volumes are " + grid.plane()
+                    + " stacks, which are cut as acquired and not in the " + plane + " plane; omit --image-plane");
+        }
+        choose("image.plane", grid.plane());
+        choose("image.sliceSpacing", grid.sliceSpacing());
+        choose("image.body", !isPrivate);
+        choose("image.patch", Math.max(VOLUME_PATCH, requested.sizeMultiple()));
+        if (requested.image().loadSize() > 0 && !given.contains("image.spacing")) {
+            // For volumes, the user's load size is expressed as a spacing.
+            choose("image.spacing", spacingToFit(grid, requested.image().loadSize()));
+            chosen.put("image.loadSize", 0);
+        } else if (given.contains("image.size")) {
+            choose("image.spacing", spacingToFit(grid, requested.image().size()));
+        } else {
+            chooseWholeSlices(grid);
+        }
+        // The U-Nets' larger patches come in smaller batches, so that a step costs the same.
+        RunSettings sized = requested.with(chosen);
+        if (sized.dataset().hasVolumes()) {
+            double ratio = Math.pow((double) sized.patchSize() / sized.uNetPatchSize(), 2);
+            choose("segmentation.batchSize", (int)
+                    Math.max(1, Math.round(requested.segmentation().batchSize() * ratio)));
+        }
+    }
+
+    /** Chooses the image size that holds whole slices at the run's spacing or, if it has none, at the data's own. */
+    private void chooseWholeSlices(Grid grid) {
+        boolean hasSpacing = requested.image().spacing() > 0;
+        double spacing = hasSpacing ? requested.image().spacing() : grid.pixelSpacing();
+        int unit = requested.sizeMultiple();
+        long size = (long) (Math.ceil((double) Math.round(grid.fieldOfView() / spacing) / unit) * unit);
+        if (size > MAX_SIZE && hasSpacing) {
+            throw new IllegalArgumentException("At --image-spacing " + spacing + ", whole slices need " + size
+                    + " pixels, more than the usual limit of " + MAX_SIZE
+                    + "; choose a larger spacing, or set --image-size, to which they are cropped");
+        }
+        choose("image.size", (int) Math.max(16, Math.min(MAX_SIZE, size)));
+        choose("image.spacing", size > MAX_SIZE ? spacingToFit(grid, MAX_SIZE) : spacing);
+    }
+
+    private static double spacingToFit(Grid grid, int size) {
+        return Math.ceil(grid.fieldOfView() / size * 1e4 - 0.01) / 1e4;
+    }
+
+    private static String coarser(RunSettings run, Grid grid) {
+        double factor = run.dataset().hasVolumes()
+                ? run.image().spacing() / grid.pixelSpacing()
+                : run.image().sourcePixels();
+        return factor < COARSER
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        ". That is %.1f times coarser than the data; see --image-size and --image-spacing",
+                        factor);
+    }
+
+    /** Describes what the networks see, in one line. */
+    public static String describe(RunSettings run, DataProfile data) {
+        RunSettings.ImageSettings image = run.image();
+        return "Images: " + image.size() + " x " + image.size() + " pixels"
+                + (run.dataset().hasVolumes() ? " of " + image.spacing() + " mm, all " + image.plane() + " slices" : "")
+                + (run.asksForVolumes() ? ", " + image.sliceSpacing() + " mm apart" : "")
+                + (run.patchSize() < image.size() ? ", trained in patches of " + run.patchSize() : "")
+                + ", channels " + String.join(", ", image.channels())
+                + (image.body() ? "; the generator also gets body masks (--image-body)" : "")
+                + coarser(run, data.grid());
+    }
+}

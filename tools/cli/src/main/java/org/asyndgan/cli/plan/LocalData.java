@@ -1,0 +1,97 @@
+package org.asyndgan.cli.plan;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+
+/** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
+public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
+
+    /**
+     * Opens the run's data set, creating it from the user's data on the first start.
+     *
+     * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
+     * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
+     * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 if there are no
+     *     training or test images, ADG-218 if a site is named "all"
+     */
+    public static LocalData of(LocalSettings local, RunFolder run, Plane plane) {
+        if (Files.exists(run.data())) {
+            return inspect(local, plane, RunData.open(run.data()));
+        }
+        LocalData found = inspect(local, plane, DatasetFolder.open(Path.of(local.data())));
+        RunData.keep(found.folder, run);
+        return new LocalData(
+                DatasetFolder.open(run.data()).with(LabelMapping.parse(local.labelMap())),
+                found.summary,
+                found.inspection);
+    }
+
+    /** Opens the data set of a run whose settings are saved. */
+    public static LocalData of(RunFolder run) {
+        return of(run.local(), run, run.run().image().plane());
+    }
+
+    private static LocalData inspect(LocalSettings local, Plane plane, DatasetFolder found) {
+        DatasetFolder folder = found.with(LabelMapping.parse(local.labelMap()));
+        DatasetSummary summary = DatasetSummary.of(folder, plane);
+        if (summary.cases(Split.TRAIN) == 0 || summary.cases(Split.TEST) == 0) {
+            throw new CodedException(
+                    ErrorCode.EMPTY_SPLIT,
+                    "None of the images under " + local.data() + " is a "
+                            + (summary.cases(Split.TRAIN) == 0 ? "train" : "test")
+                            + " image. Without a manifest a fifth of a site's patients is held out for testing; add"
+                            + " images, or fill in the manifest's split column.");
+        }
+        LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));
+        if (data.siteIds().contains(new SiteId("all")) && local.baselines()) {
+            throw new CodedException(
+                    ErrorCode.SITE_NAME_INVALID,
+                    "Site all in " + local.data() + " uses a name that is reserved for the baseline trained on all"
+                            + " sites. Rename its folder, or add --no-baselines.");
+        }
+        return data;
+    }
+
+    public String describe() {
+        String each = sites().stream()
+                .map(site -> site.name() + " " + site.cases(Split.TRAIN).size())
+                .collect(Collectors.joining(", "));
+        return sites().size() + (sites().size() == 1 ? " site" : " sites") + " with training cases (" + each + "), "
+                + summary.cases(Split.TEST) + " held-out test cases, " + "channels "
+                + String.join(", ", Modality.names(summary.profile().channels()))
+                + ", " + summary.classes().classes() + " classes";
+    }
+
+    /** The sites that have training images, ordered by name. */
+    public List<SiteFolder> sites() {
+        return folder.trainingSites();
+    }
+
+    public List<String> siteNames() {
+        return sites().stream().map(SiteFolder::name).toList();
+    }
+
+    public List<SiteId> siteIds() {
+        return siteNames().stream().map(SiteId::new).toList();
+    }
+
+    /** Reads a site's cases into memory, as its worker does. */
+    public SiteDataset load(SiteFolder site, RunSettings run) {
+        return SiteDataset.load(site, run.classTable(), run.dataset());
+    }
+}

@@ -1,0 +1,59 @@
+package org.asyndgan.cli.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The settings of a local run that are not in its run file, saved as {@code local.json}.
+ *
+ * @param data absolute path of the folder that contains the site folders
+ * @param labelMap rules for label values, such as {@code mercy:255=1}
+ * @param baselines whether to train the baseline U-Nets
+ * @param properties worker properties by full name, such as {@code asyndgan.site.copy-check}
+ */
+public record LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
+
+    /** The property that turns differential privacy on. */
+    public static final String EPSILON = "asyndgan.site.privacy-epsilon";
+
+    /** The property with the folder of reference scans. */
+    public static final String REFERENCE = "asyndgan.generator.reference";
+
+    public LocalSettings {
+        data = Path.of(data).toAbsolutePath().normalize().toString();
+        labelMap = List.copyOf(labelMap);
+        properties = Map.copyOf(properties);
+    }
+
+    public Optional<Path> referenceFolder() {
+        return Optional.ofNullable(properties.get(REFERENCE)).map(Path::of);
+    }
+
+    public boolean hasDifferentialPrivacy() {
+        return properties.containsKey(EPSILON);
+    }
+
+    /** Whether the sites keep their body masks, on request or because differential privacy would not cover them. */
+    public boolean withholdsBody() {
+        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
+    }
+
+    /** Whether the sites keep their class statistics, for the same reasons. */
+    public boolean withholdsStatistics() {
+        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-statistics"));
+    }
+
+    public boolean withholdsSliceOrder() {
+        return Boolean.parseBoolean(properties.get("asyndgan.site.withhold-slice-order"));
+    }
+
+    /** Returns all settings, keyed by name. */
+    public Map<String, Object> values() {
+        Map<String, Object> values = new TreeMap<>(properties);
+        values.putAll(Map.of("data", data, "labelMap", labelMap, "baselines", baselines));
+        return values;
+    }
+}

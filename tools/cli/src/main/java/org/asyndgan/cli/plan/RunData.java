@@ -1,0 +1,156 @@
+package org.asyndgan.cli.plan;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.ScanFiles;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.VolumeFiles;
+
+/**
+ * A run's fixed data set: links to the user's files.
+ *
+ * <p>A manifest records the split and {@code SHA256SUMS} records the checksums. Files added later are ignored, and a
+ * changed or missing file is an error.
+ */
+final class RunData {
+
+    private static final String SUMS = "SHA256SUMS";
+    private static final String COLOURS = "labelmap.txt";
+    private static final String BETWEEN = "  ";
+    private static final CSVFormat QUOTED =
+            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).build();
+
+    private RunData() {}
+
+    /**
+     * Writes the folder atomically.
+     *
+     * @throws CodedException ADG-703 if it cannot be written
+     */
+    static void keep(DatasetFolder data, RunFolder run) {
+        try {
+            FolderTree.write(run.data(), fresh -> write(data, fresh));
+        } catch (IOException e) {
+            throw run.notWritable(e);
+        }
+    }
+
+    private static void write(DatasetFolder data, Path fresh) throws IOException {
+        List<String> manifest = new ArrayList<>(List.of("file,site,split,patient"));
+        List<String> sums = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
+            Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
+            for (CaseFiles files : site.cases()) {
+                // A manifest may name an image in a subfolder of images/; labels are matched by file name only.
+                String name = Path.of(files.name()).getFileName().toString();
+                SortedMap<Integer, Path> channels = files.scan().files();
+                for (Map.Entry<Integer, Path> channel : channels.entrySet()) {
+                    String suffix = channels.keySet().equals(Set.of(0)) ? "" : String.format("_%04d", channel.getKey());
+                    sums.addAll(link(channel.getValue(), fresh, site.name() + "/images/" + name + suffix));
+                }
+                sums.addAll(link(files.label(), fresh, site.name() + "/labels/" + name));
+                manifest.add(QUOTED.format(name) + "," + site.name() + "," + files.split() + ","
+                        + QUOTED.format(files.declaredPatient().orElse("")));
+            }
+            if (!site.description().equals(DatasetJson.NONE)) {
+                site.description()
+                        .writeTo(fresh.resolve(site.name()), site.cases().size(), "", List.of());
+            }
+            Path parent =
+                    site.cases().get(0).label().toAbsolutePath().getParent().getParent();
+            for (Path colours : List.of(parent.resolve(COLOURS), parent.resolveSibling(COLOURS))) {
+                Path copy = fresh.resolve(site.name()).resolve(COLOURS);
+                if (Files.exists(colours) && !Files.exists(copy)) {
+                    Files.copy(colours, copy);
+                }
+            }
+        }
+        Files.write(fresh.resolve("manifest.csv"), manifest);
+        Files.write(fresh.resolve(SUMS), sums);
+    }
+
+    /** Links a file or folder under a new base name and returns the checksum lines of its files. */
+    private static List<String> link(Path original, Path folder, String base) throws IOException {
+        String name = Listing.name(original);
+        String ending = name.substring(ScanFiles.baseName(original).orElse(name).length());
+        Path link = folder.resolve(base + ending);
+        if (!Files.isDirectory(original)) {
+            return linkFile(original, link, folder);
+        }
+        // One link per file, so that slices or segments that are added later are ignored.
+        Files.createDirectory(link);
+        List<String> sums = new ArrayList<>();
+        for (Path file :
+                Listing.all(original).stream().filter(Files::isRegularFile).toList()) {
+            sums.addAll(linkFile(file, link.resolve(file.getFileName()), folder));
+        }
+        return sums;
+    }
+
+    /** Links a file and returns its checksum line, and that of its data file if it is a detached header. */
+    private static List<String> linkFile(Path original, Path link, Path folder) throws IOException {
+        // If the original is a link itself, its data file may be beside it and not beside its target.
+        Path target = original.toAbsolutePath().getParent().toRealPath().resolve(original.getFileName());
+        Files.createSymbolicLink(link, target);
+        List<String> sums = new ArrayList<>();
+        sums.add(Sha256.hex(Files.readAllBytes(link)) + BETWEEN + folder.relativize(link));
+        for (Path data : VolumeFiles.dataFile(target).stream().toList()) {
+            sums.add(Sha256.hex(Files.readAllBytes(data)) + BETWEEN + data);
+        }
+        return sums;
+    }
+
+    /**
+     * Opens the folder of a run.
+     *
+     * @throws CodedException ADG-711 if a file is missing or has changed
+     */
+    static DatasetFolder open(Path folder) {
+        try {
+            for (String line : Files.readAllLines(folder.resolve(SUMS))) {
+                int end = line.indexOf(BETWEEN);
+                requireUnchanged(folder.resolve(line.substring(end + BETWEEN.length())), line.substring(0, end));
+            }
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.RUN_DATA_CHANGED,
+                    "The run's images cannot be read in " + folder + ": " + FileErrors.reason(e) + ".",
+                    e);
+        }
+        return DatasetFolder.open(folder);
+    }
+
+    private static void requireUnchanged(Path file, String sum) throws IOException {
+        String problem;
+        try {
+            problem = Sha256.hex(Files.readAllBytes(file)).equals(sum) ? "" : " has changed";
+        } catch (NoSuchFileException e) {
+            problem = " has been removed";
+        }
+        if (!problem.isEmpty()) {
+            Path original = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file;
+            throw new CodedException(
+                    ErrorCode.RUN_DATA_CHANGED,
+                    "File " + original + problem + " since the run started. Restore it, or start a new run.");
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package org.asyndgan.cli.plan;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
+ * Methods that write throw {@link CodedException} ADG-703 on failure.
+ *
+ * @param path an absolute path
+ */
+public record RunFolder(Path path) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String LOCAL = "local.json";
+    private static final String THREADS = "threads";
+
+    /** Marks a folder created by this class. A non-empty folder without the marker is never replaced. */
+    private static final String MARKER = ".asyndgan-run";
+
+    /** The files and subfolders that may exist before the generator's first step. */
+    private static final Set<String> BEFORE_FIRST_STEP =
+            Set.of("data", "data.part", "broker", "registry", "state", "logs", "run.json", LOCAL, THREADS, MARKER);
+
+    /**
+     * Creates the folder of a new run, replacing a run that failed before its first step. A run that is still starting
+     * looks the same, so hold its {@link RunLock} if other commands may use the name.
+     *
+     * @throws CodedException ADG-702 if the run already exists
+     */
+    public static RunFolder create(Path runs, String name) {
+        RunFolder folder = at(runs, name);
+        try {
+            if (folder.isLeftOver()) {
+                FolderTree.remove(folder.path);
+            }
+            Files.createDirectories(folder.path.getParent());
+            Files.createDirectory(folder.path);
+            Files.createFile(folder.path.resolve(MARKER));
+            Files.createDirectory(folder.path.resolve("logs"));
+            return folder;
+        } catch (FileAlreadyExistsException e) {
+            throw new CodedException(
+                    ErrorCode.RUN_EXISTS,
+                    "Run " + name + " already exists in " + folder.path + ". Start a new one with --run "
+                            + freeName(runs, name) + ", or resume it with --resume and unchanged settings.",
+                    e);
+        } catch (IOException e) {
+            throw folder.notWritable(e);
+        }
+    }
+
+    /** Returns the folder for a name without creating it, or fails with ADG-703 if no run can be kept there. */
+    static RunFolder at(Path runs, String name) {
+        RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
+        if (Files.exists(runs) && !Files.isDirectory(runs)) {
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    "The runs folder " + runs + " is a file. Pass a folder to --runs.");
+        }
+        if (folder.path.toString().contains(",")) {
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    "Kafka cannot keep its log in " + folder.path
+                            + " because the path contains a comma. Choose another with --runs.");
+        }
+        return folder;
+    }
+
+    /** Opens the folder of an existing run, or fails with ADG-322. */
+    public static RunFolder existing(Path runs, String name) {
+        RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
+        if (!Files.isRegularFile(folder.settings())) {
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_MISSING,
+                    "There is no run " + name + " in " + runs + ": no file " + folder.settings()
+                            + ". Specify a run created by demo or train, or set its parent folder with --runs.");
+        }
+        return folder;
+    }
+
+    /** Returns an unused name: the stem itself, or the stem with the first free number appended. */
+    public static String freeName(Path runs, String stem) {
+        String name = stem;
+        for (int number = 2; Files.exists(runs.resolve(name)); number++) {
+            name = stem + "-" + number;
+        }
+        return name;
+    }
+
+    /** Returns the latest existing name that {@link #freeName} generated from the stem, or else the stem itself. */
+    public static String latestName(Path runs, String stem) {
+        String name = stem;
+        for (int number = 2; Files.exists(runs.resolve(stem + "-" + number)); number++) {
+            name = stem + "-" + number;
+        }
+        return name;
+    }
+
+    /** The addresses of the broker and registry of a local run. */
+    public static LinkSettings link(LocalStack stack) {
+        return LinkSettings.plain(
+                stack.broker().bootstrapServers(), stack.registry().url());
+    }
+
+    /** Writes the settings of a new run. */
+    public void keep(RunSettings run, LocalSettings local) {
+        write(LOCAL, JSON.valueToTree(local).toPrettyString());
+        write("run.json", run.toJson());
+    }
+
+    /** Reads {@code run.json}, or fails with ADG-322. */
+    public RunSettings run() {
+        try {
+            return RunSettings.fromJson(Files.readString(settings()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw unreadable(settings(), e);
+        }
+    }
+
+    /** Reads {@code local.json}, or fails with ADG-322. */
+    public LocalSettings local() {
+        try {
+            return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
+        } catch (IOException e) {
+            throw unreadable(path.resolve(LOCAL), e);
+        }
+    }
+
+    void keepThreads(int threads) {
+        write(THREADS, threads + "\n");
+    }
+
+    /** Reads the run's latest {@link ComputeThreads}, if it has chosen any, or fails with ADG-322. */
+    public Optional<Integer> threads() {
+        Path file = path.resolve(THREADS);
+        try {
+            return Files.exists(file)
+                    ? Optional.of(Integer.valueOf(Files.readString(file).strip()))
+                    : Optional.empty();
+        } catch (IOException | NumberFormatException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    /** Fails with ADG-709, naming the first setting that differs from the saved settings. */
+    public void requireUnchanged(RunSettings run, LocalSettings local) {
+        requireEqual(run().values(), run.values());
+        requireEqual(local().values(), local.values());
+    }
+
+    private void requireEqual(Map<String, Object> saved, Map<String, Object> requested) {
+        for (String setting : Stream.concat(saved.keySet().stream(), requested.keySet().stream())
+                .toList()) {
+            if (!Objects.equals(saved.get(setting), requested.get(setting))) {
+                String name = run().name();
+                throw new CodedException(
+                        ErrorCode.RUN_SETTINGS_CHANGED,
+                        "Run " + name + " was started with " + setting + " " + saved.getOrDefault(setting, "unset")
+                                + ", not " + requested.getOrDefault(setting, "unset") + ", and its settings are fixed."
+                                + " Start a new one with --run " + freeName(path.getParent(), name) + " and without"
+                                + " --resume; --initial-weights continues from an exported generator.");
+            }
+        }
+    }
+
+    /** Removes the folder of a run that was rejected before it started. */
+    public void discard() {
+        FolderTree.discard(path);
+    }
+
+    /** Records that the generator took its first step, after which a new run never replaces this folder. */
+    public void markBegun() {
+        write("begun", "");
+    }
+
+    public Path settings() {
+        return path.resolve("run.json");
+    }
+
+    /** Returns the path of the report. It is written last, so its presence marks a finished run. */
+    public Path report() {
+        return path.resolve("report.html");
+    }
+
+    /** The folder passed to every worker as {@code --state}. */
+    public Path state() {
+        return path.resolve("state");
+    }
+
+    /** The state folder of a role: {@code generator}, {@code site-NAME} or {@code segmenter}. */
+    public Path stateOf(String role) {
+        return state().resolve(run().name()).resolve(role);
+    }
+
+    public Path data() {
+        return path.resolve("data");
+    }
+
+    /** Returns the log file of a child process's role, or of this process if the role is {@code command}. */
+    public Path log(String role) {
+        return path.resolve("logs").resolve(role + ".log");
+    }
+
+    /** Writes a file in this folder atomically. */
+    public void write(String name, String text) {
+        try {
+            AtomicFile.write(path.resolve(name), file -> Files.writeString(file, text));
+        } catch (IOException e) {
+            throw notWritable(e);
+        }
+    }
+
+    CodedException notWritable(IOException cause) {
+        return new CodedException(
+                ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                "The folder " + path + " cannot be written: " + FileErrors.reason(cause)
+                        + ". Free space or fix its permissions, then start again.",
+                cause);
+    }
+
+    private static CodedException unreadable(Path file, Exception cause) {
+        return new CodedException(
+                ErrorCode.RUN_FOLDER_MISSING,
+                file + " cannot be read: " + cause.getMessage() + ". Restore it, or start a new run.",
+                cause);
+    }
+
+    private boolean isLeftOver() throws IOException {
+        if (!Files.isDirectory(path) || isInUse()) {
+            return false;
+        }
+        Set<String> expected = Files.exists(path.resolve(MARKER)) ? BEFORE_FIRST_STEP : Set.of();
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.allMatch(
+                    entry -> expected.contains(entry.getFileName().toString()));
+        }
+    }
+
+    private boolean isInUse() throws IOException {
+        Path lock = path.resolve("broker").resolve("in-use.lock");
+        if (!Files.exists(lock)) {
+            return false;
+        }
+        try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+            return !RunLock.tryLock(file);
+        }
+    }
+}

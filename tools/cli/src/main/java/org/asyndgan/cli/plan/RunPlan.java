@@ -1,0 +1,197 @@
+package org.asyndgan.cli.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
+import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Grid;
+import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.inspect.ProfileChecks;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.evaluation.TrainingSet;
+
+/**
+ * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
+ *
+ * @param given paths of the settings that the user specified
+ * @param hours the time budget; if empty, the budget is one hour and the default step count is the maximum
+ */
+public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings local) {
+
+    /** The number of steps that the defaults were tuned for. A sync step folds one gradient per site. */
+    private static final long SYNC_STEPS = 4000;
+
+    /** The longest schedule, as a multiple of the default. Longer ones have not been tried. */
+    private static final long MAX_STEP_FACTOR = 10;
+
+    /** Fewer steps give no useful images, so this minimum takes priority over the time budget. */
+    private static final long MIN_STEPS = 1000;
+
+    private static final long MIN_U_NET_STEPS = 200;
+
+    /** The U-Nets only measure the data set, so they are shortened until the GAN has more than half of the time. */
+    private static final double MAX_U_NET_SHARE = 0.45;
+
+    private static final double MAX_DATASET_SHARE = 0.2;
+    private static final long MIN_SAMPLES = 2000;
+
+    private static final Set<String> SCHEDULE = Set.of("steps", "image.size");
+    private static final List<Integer> SIZES = List.of(128, 96, 64);
+
+    public RunPlan {
+        if (!(hours.orElse(1) > 0)) {
+            throw new IllegalArgumentException("--hours must be above 0, such as 0.5");
+        }
+        if (hours.isPresent() && given.containsAll(SCHEDULE)) {
+            throw new IllegalArgumentException(
+                    "--hours chooses the steps and the image size, but flags, --preset or --run-file"
+                            + " already set both; remove --hours, or leave one of the two unset");
+        }
+    }
+
+    /**
+     * Chooses all unspecified settings. Runs a short benchmark if it must choose the image size or the step count.
+     *
+     * @param notes receives one message per choice, and the estimated time
+     */
+    public RunSettings settle(RunSettings requested, LocalData data, Consumer<String> notes) {
+        DatasetSummary images = data.summary();
+        int sites = data.sites().size();
+        UnaryOperator<RunSettings> fitted =
+                base -> DataSettings.apply(base, given, images.profile(), local.hasDifferentialPrivacy());
+        RunSettings run = fitted.apply(requested);
+        if (!given.containsAll(SCHEDULE)) {
+            int laterUNets = 1 + (local.baselines() ? sites : 0);
+            int uNets = laterUNets
+                    + (local.baselines()
+                            ? TrainingSet.baselines(data.siteNames()).size()
+                            : 0);
+            int cores = Runtime.getRuntime().availableProcessors();
+            RunForecast forecast =
+                    new RunForecast(StepTimes.measure(run), sites, uNets, laterUNets, cores, images.trainImages());
+            // The spacing depends on the size, so the data's settings are applied again.
+            RunSettings scheduled =
+                    withSchedule(run, shorterSide(run, images.profile().grid()), forecast);
+            run = fitted.apply(requested.with(Map.of(
+                            "generator.samples",
+                            scheduled.generator().samples(),
+                            "image.size",
+                            scheduled.image().size(),
+                            "steps",
+                            scheduled.steps(),
+                            "segmentation.steps",
+                            scheduled.segmentation().steps())))
+                    .with("image.patch", scheduled.image().patch());
+            notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
+            if (run.generator().samples() != requested.generator().samples()) {
+                notes.accept("To fit the time, the data set has about "
+                        + run.generator().samples() + " images; `asyndgan generate` makes more");
+            }
+        }
+        run = withAugmentation(run, sites, images.trainImages());
+        notes.accept(DataSettings.describe(run, images.profile()));
+        ProfileChecks.lostClasses(images.profile(), run.dataset()).forEach(warning -> notes.accept(warning.toString()));
+        NameCheck.unusedChannels(data.folder(), run.dataset()).forEach(notes);
+        if (run.image().body() && !local.withholdsBody()) {
+            for (SiteFolder site : data.sites()) {
+                SiteDataset.sampleBodyCoverage(site, run.dataset())
+                        .warning(site.name())
+                        .ifPresent(notes);
+            }
+        }
+        notes.accept("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
+                + (run.discriminator().augmented()
+                        ? ", with discriminator augmentation (--discriminator-augmented)"
+                        : ""));
+        return run;
+    }
+
+    /** The combined U-Nets count towards the time budget, but have no influence on the image size. */
+    RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
+        RunSettings sized = schedule(requested, sizes(requested, shorterSide), forecast.withoutCombinedUNets());
+        return schedule(
+                requested,
+                List.of(
+                        sized.dataset().hasVolumes()
+                                ? sized.image().patch()
+                                : sized.image().size()),
+                forecast);
+    }
+
+    /** Picks the largest picture size, or patch of a volume, at which the default steps fit the budget: steps matter more than resolution. */
+    private RunSettings schedule(RunSettings requested, List<Integer> sizes, RunForecast forecast) {
+        long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
+        // Under differential privacy, more steps require more noise per step.
+        long maxSteps =
+                hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
+        double seconds = hours.orElse(1) * 3600;
+        RunSettings run = requested;
+        for (int size : sizes) {
+            run = choose(requested, requested.dataset().hasVolumes() ? "image.patch" : "image.size", size);
+            long samples = Math.max(MIN_SAMPLES, (long) (MAX_DATASET_SHARE * seconds / forecast.sample(run)));
+            if (samples < forecast.samples(run)) {
+                run = choose(run, "generator.samples", (int) samples);
+            }
+            long uNetSteps = forecast.uNetStepsWithin(MAX_U_NET_SHARE * seconds, run);
+            run = choose(
+                    run,
+                    "segmentation.steps",
+                    Math.min(requested.segmentation().steps(), Math.max(MIN_U_NET_STEPS, uNetSteps)));
+            long fitting = forecast.stepsWithin(seconds, run);
+            run = choose(run, "steps", Math.max(MIN_STEPS, Math.min(maxSteps, fitting)));
+            if (run.segmentation().equals(requested.segmentation())
+                    && fitting >= (given.contains("steps") ? requested.steps() : defaultSteps)) {
+                break;
+            }
+        }
+        return run;
+    }
+
+    /** Decides whether to use discriminator augmentation. Differential privacy makes it unnecessary. */
+    RunSettings withAugmentation(RunSettings run, int sites, int images) {
+        double timesSeen =
+                (double) imagesGenerated(run, sites) / images / run.image().views();
+        return choose(
+                run,
+                "discriminator.augmented",
+                !local.hasDifferentialPrivacy() && DiscriminatorAugmentation.helps(timesSeen));
+    }
+
+    /** Counts the images generated for all sites. An async step usually folds one gradient. */
+    static long imagesGenerated(RunSettings run, int sites) {
+        return run.steps() * run.batchSize() * (run.mode() == FoldMode.SYNC ? sites : 1);
+    }
+
+    private RunSettings choose(RunSettings run, String path, Object value) {
+        return given.contains(path) ? run : run.with(path, value);
+    }
+
+    private static List<Integer> sizes(RunSettings run, int shorterSide) {
+        int unit = Math.max(8, 1 << run.segmentation().depth());
+        List<Integer> sizes = SIZES.stream()
+                .filter(size -> size <= shorterSide && size % unit == 0)
+                .toList();
+        return sizes.isEmpty() ? List.of(Math.max(Math.max(16, unit), shorterSide / unit * unit)) : sizes;
+    }
+
+    private int shorterSide(RunSettings run, Grid grid) {
+        if (run.dataset().hasVolumes()) {
+            // The defaults were measured at the data's patch size, so larger ones are chosen only with a time budget.
+            return hours.isEmpty()
+                    ? run.image().patch()
+                    : Math.max(run.image().patch(), run.image().size());
+        }
+        if (run.image().fit() == Fit.RESIZE) {
+            return grid.shorterSide();
+        }
+        return run.image().loadSize() > 0 ? run.image().loadSize() : grid.minShorterSide();
+    }
+}

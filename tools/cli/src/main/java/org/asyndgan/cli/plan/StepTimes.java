@@ -1,0 +1,127 @@
+package org.asyndgan.cli.plan;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.Collections;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.generator.algorithm.image.GeneratorInput;
+import org.asyndgan.generator.algorithm.image.Painter;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.kernel.Threads;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+
+/**
+ * The single-threaded computation times in seconds per pixel, measured over a few steps of the run's networks.
+ *
+ * <p>Small batches suffice, because a convolution's time is proportional to the number of pixels.
+ *
+ * @param generation the generator's forward pass
+ * @param generator a generator step: forward, backward and Adam
+ * @param discriminator a discriminator step on a real and a synthetic image, plus the synthetic image's gradient
+ * @param uNet a U-Net step: forward, backward and Adam
+ */
+public record StepTimes(double generation, double generator, double discriminator, double uNet) {
+
+    private static final int SIDE = 64;
+    private static final int BATCH = 2;
+
+    /** Enough steps to warm up the JIT compiler; the first passes are many times slower. */
+    private static final int MIN_STEPS = 6;
+
+    private static final double SECONDS_EACH = 0.8;
+    private static final double NANOS = 1e9;
+    private static final double RATE = 1e-4;
+
+    /** Measures the times on a single thread, as the workers use. This takes a few seconds. */
+    public static StepTimes measure(RunSettings run) {
+        int threads = Threads.count();
+        Engine.useThreads(1);
+        try (Network generator = run.generatorNetwork().open(1);
+                Network discriminator = run.discriminatorNetwork().open(1);
+                Network uNet = run.uNet().open(1)) {
+            DiscriminatorArchitecture architecture = run.discriminatorNetwork();
+            int side = Math.max(SIDE, Math.max(run.sizeMultiple(), architecture.minSize()));
+            LabelMap mask = stripes(run.classes(), side);
+            LabelMap painted = stripes(run.paintedClasses(), side);
+            long[] seeds = new long[BATCH];
+            Supplier<NamedTensors> inputs = () -> GeneratorInput.of(
+                            run,
+                            Collections.nCopies(BATCH, painted),
+                            new SiteId("site"),
+                            Painter.neutral(run.channels()),
+                            seeds)
+                    .tensors();
+            NamedTensors both = architecture
+                    .inputs()
+                    .of(
+                            FloatTensor.stack(Collections.nCopies(2 * BATCH, mask.oneHot())),
+                            images(2 * BATCH, run.channels(), side));
+            Runnable answer = () -> architecture
+                    .inputs()
+                    .imageGradient(discriminator, discriminator.forward(both.rows(0, BATCH)), run.classes());
+            NamedTensors images = NamedTensors.generate(uNet.inputNames(), name -> images(BATCH, run.channels(), side));
+            double pixels = (double) BATCH * side * side;
+            return new StepTimes(
+                    seconds(() -> generator.forward(inputs.get(), seeds)) / pixels,
+                    secondsOfStep(generator, inputs, seeds) / pixels,
+                    (secondsOfStep(discriminator, () -> both) + seconds(answer)) / pixels,
+                    secondsOfStep(uNet, () -> images) / pixels);
+        } finally {
+            Engine.useThreads(threads);
+        }
+    }
+
+    /** Times a training step. The output is reused as its gradient, since the cost of a loss is negligible. */
+    private static double secondsOfStep(Network network, Supplier<NamedTensors> inputs, long... seeds) {
+        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+        return seconds(() -> {
+            network.parameters().zeroGradients();
+            network.accumulateGradients(network.forward(inputs.get(), seeds));
+            adam.step(RATE);
+        });
+    }
+
+    /** Returns the fastest time of several runs. Uses CPU time where possible, to exclude other programs. */
+    private static double seconds(Runnable step) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        boolean isGpu = "cuda".equals(System.getProperty(Engine.DEVICE));
+        LongSupplier clock = !isGpu && threads.isCurrentThreadCpuTimeSupported()
+                ? threads::getCurrentThreadCpuTime
+                : System::nanoTime;
+        long begin = clock.getAsLong();
+        long fastest = Long.MAX_VALUE;
+        long now = begin;
+        for (int steps = 0; steps < MIN_STEPS || (now - begin) / NANOS < SECONDS_EACH; steps++) {
+            long from = now;
+            step.run();
+            now = clock.getAsLong();
+            fastest = Math.min(fastest, now - from);
+        }
+        return fastest / NANOS;
+    }
+
+    private static LabelMap stripes(int classes, int side) {
+        byte[] labels = new byte[side * side];
+        for (int i = 0; i < labels.length; i++) {
+            labels[i] = (byte) (i % classes);
+        }
+        return LabelMap.adopt(side, side, classes, labels);
+    }
+
+    private static FloatTensor images(int rows, int channels, int side) {
+        float[] values = new float[rows * channels * side * side];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = (float) Math.sin(i);
+        }
+        return FloatTensor.adopt(values, rows, channels, side, side);
+    }
+}

@@ -1,0 +1,100 @@
+package org.asyndgan.cli.progress;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.core.joran.spi.JoranException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/** Configures Logback. Stack traces go to a file; a child process keeps its initial configuration. */
+public final class LogFile {
+
+    private static final String CONFIGURATION_PROPERTY = "logback.configurationFile";
+    private static final String FILE = "org.asyndgan.log";
+    private static final String FORMAT = "ASYNDGAN_LOG_FORMAT";
+    private static boolean isConfigured = System.getProperty(CONFIGURATION_PROPERTY) != null;
+
+    private LogFile() {}
+
+    /** Logs to the console and the file, or only to the console as JSON if ASYNDGAN_LOG_FORMAT is {@code json}. */
+    public static void ofWorker(Path file) {
+        if (!isConfigured && "json".equalsIgnoreCase(System.getenv(FORMAT))) {
+            configure("logback-worker-json.xml");
+        }
+        if (!isConfigured) {
+            if (file != null) {
+                createPrivate(file.toAbsolutePath());
+                name(file);
+            }
+            configure("logback-worker.xml");
+        }
+    }
+
+    /** Logs to the file only. */
+    public static void at(Path file) {
+        name(file);
+        configure("logback-command.xml");
+    }
+
+    /** Sends what the calling thread logs to a file of its own. */
+    public static void ofThisThread(Path file) {
+        MDC.put("logFile", file.toString());
+    }
+
+    /** Logs to a temporary file, unless logging is configured already. */
+    public static void anywhere() {
+        if (!isConfigured) {
+            configure("logback-command.xml");
+        }
+    }
+
+    /** Returns the JVM arguments for a child process that logs to its standard output. */
+    public static List<String> ofChild() {
+        return List.of(configuration("logback-child.xml"));
+    }
+
+    /** Returns the JVM arguments for a child process that logs only to the given file. */
+    public static List<String> ofChild(Path file) {
+        return List.of(configuration("logback-command.xml"), "-D" + FILE + "=" + file);
+    }
+
+    private static String configuration(String resource) {
+        return "-D" + CONFIGURATION_PROPERTY + "="
+                + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
+    }
+
+    /** Creates a file that only its owner can read, because a site's log contains losses on real images. */
+    static void createPrivate(Path file) {
+        try {
+            Files.createDirectories(
+                    file.getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (IOException | UnsupportedOperationException ignored) {
+            // Either the file already exists, or the worker will report an unusable state folder (ADG-511).
+        }
+    }
+
+    private static void name(Path file) {
+        System.setProperty(FILE, file.toString());
+    }
+
+    /** Loads a logging configuration, first resetting the context because libraries may have created loggers. */
+    private static void configure(String resource) {
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.reset();
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        try {
+            configurator.doConfigure(LogFile.class.getResource(resource));
+            isConfigured = true;
+        } catch (JoranException e) {
+            throw new IllegalStateException("The logging configuration " + resource + " is invalid", e);
+        }
+    }
+}

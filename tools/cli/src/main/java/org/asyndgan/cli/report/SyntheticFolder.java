@@ -1,0 +1,321 @@
+package org.asyndgan.cli.report;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.cli.plan.RunDisk;
+import org.asyndgan.cli.plan.RunMemory;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.CaseWriter;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+
+/**
+ * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
+ *
+ * <p>A run on volumes gives NIfTI files. A run on pictures gives one PNG case per sample, at the
+ * scale of the real pictures. The folder is written as {@code NAME.part}, renamed when complete and never changed.
+ */
+public record SyntheticFolder(Path path) {
+
+    private static final String RUN_FILE = "run.json";
+    private static final String ORIGIN_FILE = "origin.txt";
+
+    /** The cases are rescaled or converted to other units, so the samples are also kept exactly as generated. */
+    private static final String SAMPLES_FILE = "samples.bin";
+
+    private static final int MAX_BLOCK = 4096;
+
+    /** nnU-Net normalises per case, so a case needs enough slices to have the statistics of a volume. */
+    private static final int SLICES_PER_CASE = 48;
+
+    public static SyntheticFolder of(Path run) {
+        return new SyntheticFolder(run.resolve("synthetic"));
+    }
+
+    public boolean exists() {
+        return Files.exists(path.resolve(DatasetJson.FILE_NAME));
+    }
+
+    /**
+     * Reads the settings of the run that generated the data set.
+     *
+     * @throws CodedException ADG-460 if the folder is not a synthetic data set
+     */
+    public RunSettings run() {
+        try {
+            return RunSettings.fromJson(Files.readString(path.resolve(RUN_FILE)));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CodedException(
+                    ErrorCode.OTHER_DATASET,
+                    path + " is not a synthetic data set: its " + RUN_FILE + " cannot be read (" + FileErrors.reason(e)
+                            + "). Use a folder that `asyndgan dataset` or `asyndgan train` wrote.",
+                    e);
+        }
+    }
+
+    /**
+     * Checks that the existing data set was written from these samples. The run name is not enough, since names can be
+     * reused.
+     *
+     * @throws CodedException ADG-460 if it was not
+     */
+    public void requireWrittenFrom(SampleFile samples, RunSettings run) {
+        IOException cause = null;
+        try {
+            if (Files.readString(path.resolve(ORIGIN_FILE))
+                    .equals(identity(samples.samples(), describing(samples, run)))) {
+                return;
+            }
+        } catch (IOException e) {
+            cause = e;
+        }
+        throw new CodedException(
+                ErrorCode.OTHER_DATASET,
+                path + " contains a data set that is not from run " + run.name()
+                        + ", and was not changed. Choose a new folder with --out.",
+                cause);
+    }
+
+    /**
+     * Reads the samples into memory, exactly as they were generated.
+     *
+     * @throws CodedException ADG-460 if they are missing or damaged, ADG-610 if they do not fit beside a U-Net
+     */
+    public List<TrainingSample> samples() {
+        RunSettings run = run();
+        Path file = path.resolve(SAMPLES_FILE);
+        try (InputStream in = Files.newInputStream(file)) {
+            int bytes = SampleFile.bytesPerSample(run);
+            long count = Files.size(file) / bytes;
+            SegmentationTraining.memory(run).plusImages(count * bytes).require();
+            List<byte[]> stored = new ArrayList<>();
+            while (stored.size() < count) {
+                stored.add(in.readNBytes(bytes));
+            }
+            List<TrainingSample> samples = new LazyList<>(stored.size(), i -> SampleFile.decode(stored.get(i), run));
+            if (!Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
+                throw new IOException("it or " + RUN_FILE + " does not match the checksum in " + ORIGIN_FILE);
+            }
+            return samples;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CodedException(
+                    ErrorCode.OTHER_DATASET,
+                    file + " cannot be read: " + FileErrors.reason(e) + ". Copy the whole data set again.",
+                    e);
+        }
+    }
+
+    /** Returns one line that identifies a data set: its run, size and checksum. */
+    public static String identity(List<TrainingSample> samples, RunSettings run) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(run.toJson().getBytes(StandardCharsets.UTF_8));
+        samples.forEach(sample -> checksum.update(SampleFile.encode(sample)));
+        return "run " + run.name() + ", " + samples.size() + " images, CRC-32C " + Long.toHexString(checksum.getValue())
+                + "\n";
+    }
+
+    /** Fails with ADG-220 if a site's class names contradict the run's. */
+    public void requireSameClasses(DatasetFolder own) {
+        RunSettings run = run();
+        for (SiteFolder site : own.sites()) {
+            Optional<String> conflict = run.classTable().conflictWith(site);
+            if (conflict.isPresent()) {
+                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict.get() + ".");
+            }
+        }
+    }
+
+    /** The shell command that trains nnU-Net on this data set. */
+    public String nnUNet(RunSettings run) {
+        String configuration = run.asksForVolumes() ? "3d_fullres" : "2d";
+        return "cp -rp '" + path + "' \"$nnUNet_raw/Dataset500_" + run.name()
+                + "\" && nnUNetv2_plan_and_preprocess -d 500 -c " + configuration
+                + " --verify_dataset_integrity && nnUNetv2_train 500 " + configuration + " all"
+                + (run.image().symmetry() == Augmentation.NONE ? " -tr nnUNetTrainerNoMirroring" : "");
+    }
+
+    /**
+     * Writes the data set, unless it already exists. An interrupted export of the same samples is resumed.
+     *
+     * @param samples the complete data set
+     * @param scores the scores for the data card; may be empty
+     * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
+     */
+    public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
+        write(samples, requested, scores, "");
+    }
+
+    /** Writes the data set with further Markdown at the end of its data card. */
+    public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores, String appendix) {
+        RunSettings run = describing(samples, requested);
+        if (exists()) {
+            return;
+        }
+        Path partial = path.resolveSibling(path.getFileName() + ".part");
+        Path origin = partial.resolve(ORIGIN_FILE);
+        try {
+            requireEmpty();
+            String identity = identity(samples.samples(), run);
+            if (!Files.exists(origin) || !Files.readString(origin).equals(identity)) {
+                FolderTree.remove(partial);
+                AtomicFile.write(origin, file -> Files.writeString(file, identity));
+            }
+            int cases = writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run);
+            describe(partial, run, cases, /* hasIgnored= */ false);
+            try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
+                for (TrainingSample sample : samples.samples()) {
+                    out.write(SampleFile.encode(sample));
+                }
+            }
+            Files.writeString(partial.resolve(RUN_FILE), run.toJson());
+            Files.writeString(
+                    partial.resolve("README.md"), new DataCard(run, samples.first(), cases, scores, appendix).text());
+            Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException | UncheckedIOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** If all sites withheld their slice order, the data set is that of a run which did not ask for it. */
+    private static RunSettings describing(SampleFile samples, RunSettings run) {
+        return samples.volumes().isEmpty() ? run.with("image.sliceSpacing", 0.0) : run;
+    }
+
+    private static List<List<TrainingSample>> cases(SampleFile file, RunSettings run) {
+        if (run.asksForVolumes()) {
+            return file.volumes();
+        }
+        long count = file.gathered();
+        int cases =
+                (int) (run.dataset().hasVolumes() ? Math.max(1, Math.round((double) count / SLICES_PER_CASE)) : count);
+        return new LazyList<>(
+                cases, i -> file.samples().subList((int) (i * count / cases), (int) ((i + 1) * count / cases)));
+    }
+
+    /** Writes the cases that are not complete yet, and returns the number of all cases. */
+    private int writeCases(CaseWriter writer, List<List<TrainingSample>> cases, RunSettings run) throws IOException {
+        boolean hasVolumes = run.dataset().hasVolumes();
+        int[] missing = IntStream.range(0, cases.size())
+                .filter(i -> !writer.has(caseName(i), ending(run)))
+                .toArray();
+        Resize size = new Resize(side(run), side(run));
+        // An upper bound: the uncompressed pixels, plus one disk block per file.
+        long pixels = IntStream.of(missing).mapToLong(i -> cases.get(i).size()).sum() * size.height() * size.width();
+        long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1)
+                + missing.length * (run.channels() + 1L) * MAX_BLOCK;
+        requireRoom(
+                bytes + cases.stream().mapToLong(List::size).sum() * SampleFile.bytesPerSample(run),
+                RunDisk.free(path));
+        for (int i : missing) {
+            if (hasVolumes) {
+                writer.stack(
+                        caseName(i), cases.get(i), run.dataset(), run.image().sliceSpacing());
+            } else {
+                TrainingSample sample = cases.get(i).get(0);
+                LabelMap labels = LabelMap.mostLikely(size.of(sample.labels().oneHot()));
+                writer.picture(caseName(i), size.of(sample.image()), labels, run.isRgb());
+            }
+        }
+        return cases.size();
+    }
+
+    private static String caseName(int index) {
+        return String.format(Locale.ROOT, "synthetic_%05d", index + 1);
+    }
+
+    private static String ending(RunSettings run) {
+        return run.dataset().hasVolumes() ? CaseWriter.NIFTI : CaseWriter.PNG;
+    }
+
+    /** The width and height of an exported sample, in pixels. */
+    static int side(RunSettings run) {
+        double scale = run.dataset().hasVolumes() ? 1 : run.image().sourcePixels();
+        return (int) Math.max(1, Math.round(run.image().size() * scale));
+    }
+
+    /** Writes {@code dataset.json}. nnU-Net normalises a channel alike in all cases if it is named CT. */
+    static void describe(Path folder, RunSettings run, int trainingCases, boolean hasIgnored) throws IOException {
+        Map<Integer, String> channels = new TreeMap<>();
+        for (Modality channel : run.image().modalities()) {
+            String name = channel.name().equalsIgnoreCase("CT")
+                    ? "CT_scaled"
+                    : channel.name().replaceFirst("(?i)^(noNorm)_\\d$", "$1");
+            boolean isCt =
+                    channel.isCt() || (channel.isFixed() && channel.name().matches("(?i)CT(_\\d)?"));
+            channels.put(channels.size(), isCt && run.dataset().hasVolumes() ? "CT" : name);
+        }
+        NnUNetLabels labels = NnUNetLabels.of(run);
+        Map<String, List<Integer>> values = new LinkedHashMap<>(labels.labels());
+        if (hasIgnored) {
+            values.put(LabelMapping.IGNORE, List.of(run.image().labels().size()));
+        }
+        new DatasetJson(channels, values).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
+    }
+
+    /** Fails with ADG-712 unless the folder is missing or empty. */
+    public void requireNew() {
+        try {
+            requireEmpty();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    void requireEmpty() throws IOException {
+        if (Files.exists(path)) {
+            try (Stream<Path> entries = Files.list(path)) {
+                if (entries.findAny().isPresent()) {
+                    throw new IOException("the folder is not empty; choose a new one with --out");
+                }
+            }
+        }
+    }
+
+    CodedException unwritable(Exception e) {
+        return new CodedException(
+                ErrorCode.DATASET_NOT_WRITTEN,
+                "The data set cannot be written to " + path + ": " + FileErrors.reason(e) + ".",
+                e);
+    }
+
+    void requireRoom(long bytes, long free) {
+        if (bytes > free) {
+            throw new CodedException(
+                    ErrorCode.DATASET_NOT_WRITTEN,
+                    "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
+                            + " has " + RunMemory.size(free) + " available. Free up space and try again.");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package org.asyndgan.cli.run;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.runtime.Worker;
+import org.asyndgan.runtime.setting.WorkerArguments;
+
+/** The workers of a local run, each on a {@link WorkerThread}. Not thread-safe. */
+final class LocalWorkers implements AutoCloseable {
+
+    /** Less than the minute for which a termination signal waits. */
+    private static final Duration TIME_TO_STOP = Duration.ofSeconds(50);
+
+    private final WorkerCommands commands;
+    private final Map<String, List<String>> byRole;
+    private final Function<List<String>, WorkerArguments> parser;
+    private final Map<String, WorkerThread> started = new LinkedHashMap<>();
+    private final List<WorkerThread> toStop = new ArrayList<>();
+    private final Consumer<String> notes;
+
+    LocalWorkers(
+            WorkerCommands commands,
+            LocalData data,
+            Function<List<String>, WorkerArguments> parser,
+            Consumer<String> notes) {
+        this.notes = notes;
+        this.commands = commands;
+        this.byRole = commands.byRole(data);
+        this.parser = parser;
+        commands.writeSecrets(data);
+    }
+
+    Set<String> roles() {
+        return byRole.keySet();
+    }
+
+    void start(String role) {
+        started.put(role, thread(role, byRole.get(role)));
+    }
+
+    /** Starts the live page. The run does not depend on it. */
+    WorkerThread startLivePage(int port) {
+        return thread("live", commands.of("live", List.of("--http-port=" + port)));
+    }
+
+    private WorkerThread thread(String role, List<String> command) {
+        WorkerArguments arguments = parser.apply(command);
+        String kind = role.replaceFirst("-.*", "");
+        var thread = new WorkerThread(
+                role,
+                stop -> Worker.runEmbedded(stop, kind, arguments),
+                commands.folder().log(role));
+        toStop.add(thread);
+        return thread;
+    }
+
+    boolean isDone() {
+        return roles().stream().allMatch(this::isDone);
+    }
+
+    boolean isDone(String role) {
+        return started.containsKey(role) && started.get(role).isDone();
+    }
+
+    /** Fails with ADG-704 if any worker has failed. */
+    void requireHealthy() {
+        started.values().forEach(WorkerThread::requireHealthy);
+    }
+
+    @Override
+    public void close() {
+        WorkerThread.stopAll(toStop, TIME_TO_STOP, notes);
+    }
+}

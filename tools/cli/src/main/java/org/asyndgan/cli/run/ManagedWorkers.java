@@ -1,0 +1,134 @@
+package org.asyndgan.cli.run;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.kafka.link.RunAdmin;
+import org.asyndgan.kafka.link.RunTail;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Manages the workers of one run as child processes, which the caller starts and stops by role. The generator gets the
+ * run file; every other worker gets only its own settings. Not thread-safe.
+ */
+public final class ManagedWorkers implements AutoCloseable {
+
+    public static final String GENERATOR = "generator";
+    public static final String SEGMENTER = "segmenter";
+
+    private static final Duration TIME_TO_STOP = Duration.ofSeconds(60);
+
+    private final RunSettings run;
+    private final LocalData data;
+    private final LinkSettings link;
+    private final Launcher launcher;
+    private final Map<String, List<String>> commands;
+    private final Map<String, WorkerProcess> started = new LinkedHashMap<>();
+
+    /**
+     * Saves the run's settings and creates its topics, without starting any worker.
+     *
+     * @param stack a running stack, which is not closed with this object
+     * @param run settings that include the labels and channels of the data
+     * @param properties worker properties by full name
+     */
+    public ManagedWorkers(
+            LocalStack stack,
+            RunSettings run,
+            Path data,
+            RunFolder folder,
+            Map<String, String> properties,
+            List<String> javaOptions) {
+        folder.keep(run, new LocalSettings(data.toString(), List.of(), false, properties));
+        this.run = folder.run();
+        this.data = LocalData.of(folder);
+        this.link = RunFolder.link(stack);
+        this.launcher = new Launcher(folder, javaOptions);
+        var ofRun = new WorkerCommands(stack, folder);
+        this.commands = ofRun.byRole(this.data);
+        ofRun.writeSecrets(this.data);
+        RunAdmin.open(link, run, this.data.siteIds());
+    }
+
+    /** The roles: {@code generator}, {@code site-NAME} for each site, and {@code segmenter}. */
+    public Set<String> roles() {
+        return commands.keySet();
+    }
+
+    public LinkSettings link() {
+        return link;
+    }
+
+    /** Opens a reader of the workers' events from the start of the run. The caller must close it. */
+    public RunTail<RunEvent> events() {
+        return RunTail.events(link, run, data.siteIds());
+    }
+
+    public void startAll() {
+        roles().forEach(this::start);
+    }
+
+    /** Starts a worker. Throws {@link IllegalStateException} if it is already running. */
+    public void start(String role) {
+        if (isAlive(role)) {
+            throw new IllegalStateException("The " + role + " is already running; stop it before starting it again");
+        }
+        started.put(role, launcher.start(role, commands.get(role)));
+    }
+
+    /** Sends SIGKILL and waits for the process to exit. */
+    public void kill(String role) {
+        started.get(role).kill();
+    }
+
+    /** Sends SIGTERM, waits for the process to exit and returns the exit code. */
+    public int stop(String role) {
+        started.get(role).requestStop();
+        started.get(role).awaitExit(TIME_TO_STOP);
+        return started.get(role).exitCode();
+    }
+
+    /** Returns the address of a worker's {@code /health} and {@code /prometheus}; empty until it is serving. */
+    public Optional<URI> endpoint(String role) {
+        return started.get(role).endpoint();
+    }
+
+    public long pid(String role) {
+        return started.get(role).pid();
+    }
+
+    public boolean isAlive(String role) {
+        return started.containsKey(role) && started.get(role).isAlive();
+    }
+
+    /** Whether all workers have exited with code 0. */
+    public boolean isDone() {
+        return roles().stream().allMatch(this::isDone);
+    }
+
+    private boolean isDone(String role) {
+        return started.containsKey(role) && started.get(role).isDone();
+    }
+
+    /** Fails with ADG-704 if any worker has failed. */
+    public void requireHealthy() {
+        started.values().forEach(WorkerProcess::requireHealthy);
+    }
+
+    @Override
+    public void close() {
+        started.values().forEach(WorkerProcess::requestStop);
+        started.values().forEach(worker -> worker.awaitExit(TIME_TO_STOP));
+    }
+}

@@ -1,0 +1,190 @@
+package org.asyndgan.cli.run;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.progress.TrainingWatch;
+import org.asyndgan.cli.report.ImageArtifacts;
+import org.asyndgan.cli.report.RunReport;
+import org.asyndgan.cli.report.RunReport.GanSummary;
+import org.asyndgan.cli.report.RunReport.SiteTraffic;
+import org.asyndgan.cli.report.VolumeComparison;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.kafka.codec.Topics;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.localstack.LocalBroker;
+import org.asyndgan.protocol.EventData.Published;
+import org.asyndgan.protocol.EventData.Shares;
+import org.asyndgan.protocol.EventData.SiteStatus;
+import org.asyndgan.protocol.EventData.SiteStep;
+import org.asyndgan.protocol.EventData.Started;
+import org.asyndgan.protocol.EventData.Stepped;
+import org.asyndgan.protocol.EventData.Trained;
+import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.evaluation.Html;
+import org.asyndgan.segmentation.evaluation.Picture;
+
+/** Records the events and previews of a local run, and builds its status line and report from them. */
+final class RunRecorder {
+
+    private static final int PREVIEWS_SHOWN = 6;
+
+    private final RunSettings run;
+    private final LocalData data;
+    private final Instant start = Instant.now();
+    private final TrainingWatch watch = new TrainingWatch();
+    private final Consumer<String> notes;
+
+    /** For each probe, the preview of step 1 and the last preview in each sixth of the run. */
+    private final Map<Integer, TreeMap<Long, Preview>> shown = new TreeMap<>();
+
+    /** Creates a recorder that passes messages about events that need attention to {@code notes}. */
+    RunRecorder(RunSettings run, LocalData data, Consumer<String> notes) {
+        this.notes = notes;
+        this.run = run;
+        this.data = data;
+    }
+
+    /** Records the events and previews, and returns whether there were any. */
+    boolean add(List<RunEvent> events, List<Preview> previews) {
+        events.forEach(watch::see);
+        events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
+        for (Preview preview : previews) {
+
+            long part = Math.floorDiv((preview.generatedBy().step() - 2) * PREVIEWS_SHOWN, run.steps());
+            shown.computeIfAbsent(preview.probe(), first -> new TreeMap<>()).put(part, preview);
+        }
+        return !events.isEmpty() || !previews.isEmpty();
+    }
+
+    long step() {
+        return watch.step();
+    }
+
+    /** The step of the U-Net, which is 0 until it trains. */
+    long segmentationStep() {
+        return watch.latest(Trained.class).map(Trained::step).orElse(0L);
+    }
+
+    /** Returns a status line with each site's latest adversarial loss. */
+    String status() {
+        StringBuilder line = new StringBuilder();
+        for (SiteId site : data.siteIds()) {
+            Map.Entry<Long, SiteStep> last = watch.steps(site).lastEntry();
+            if (last != null) {
+                line.append(String.format(
+                        Locale.ROOT, "%s %.2f ", site, last.getValue().adversarialLoss()));
+            }
+        }
+        return line.toString().strip();
+    }
+
+    /** Shows how many samples the generator has published, once it has started. */
+    void showPublishing(Screen screen) {
+        watch.latest(Published.class).ifPresent(now -> screen.progress("images", now.samples(), now.count(), ""));
+    }
+
+    RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {
+        List<SiteDataset> sites = data.sites().stream()
+                .map(site -> data.load(site, run.with("image.body", false)))
+                .toList();
+        RealReferences real = RealReferences.of(sites, run);
+        List<TrainingSample> synthetic = samples.samples();
+        Map<String, Number> generator = new TreeMap<>();
+        watch.latest(Started.class).ifPresent(started -> generator.put("parameters", started.parameters()));
+        watch.latest(Stepped.class).ifPresent(last -> generator.put("stepsPerSecond", last.stepsPerSecond()));
+        GanSummary gan = new GanSummary(
+                run.steps(),
+                generator,
+                samples.first().origin().copyCheck(),
+                watch.maskWarnings(),
+                curves(part -> OptionalDouble.of(part.adversarialLoss())),
+                curves(SiteStep::discriminatorLoss));
+        RunReport report = RunReport.of(
+                        run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
+                .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
+        String names = String.join(", ", Modality.names(run.image().modalities()));
+        String legend = run.isRgb() || run.channels() == 1 ? "" : Html.note("Channels, top to bottom: " + names + ".");
+        report.writeTo(
+                folder,
+                real.picturesBeside(synthetic, run.isRgb()) + volumes(samples, sites) + legend + previewPictures());
+        return report;
+    }
+
+    private String volumes(SampleFile samples, List<SiteDataset> sites) {
+        if (samples.volumes().isEmpty()) {
+            return "";
+        }
+        var comparison = new VolumeComparison(
+                run,
+                samples.volumes(),
+                sites.stream()
+                        .flatMap(site ->
+                                site.caseSamples(Split.TRAIN, run.image().sliceSpacing()).stream())
+                        .toList());
+        notes.accept(comparison.describe());
+        return comparison.html();
+    }
+
+    private Map<String, Map<Long, Double>> curves(Function<SiteStep, OptionalDouble> loss) {
+        Map<String, Map<Long, Double>> bySite = new TreeMap<>();
+        for (SiteId site : data.siteIds()) {
+            Map<Long, Double> curve = new TreeMap<>();
+            watch.steps(site).forEach((step, part) -> loss.apply(part).ifPresent(value -> curve.put(step, value)));
+            bySite.put(site.slug(), curve);
+        }
+        return bySite;
+    }
+
+    private SiteTraffic traffic(SiteFolder site, LocalBroker broker) {
+        SiteId id = new SiteId(site.name());
+        Topics topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
+        long gradients = watch.folds(id);
+        return new SiteTraffic(
+                site.name(),
+                data.summary().sites().stream()
+                        .filter(one -> one.name().equals(site.name()))
+                        .mapToInt(DatasetSummary.Site::trainImages)
+                        .sum(),
+                Math.max(watch.status(id).map(SiteStatus::answers).orElse(gradients), gradients),
+                gradients,
+                broker.bytesOf(topics.synthetic(id).name()),
+                broker.bytesOf(topics.gradients(id).name())
+                        + broker.bytesOf(topics.masks(id).name()),
+                watch.status(id).map(SiteStatus::privacy).orElse(""),
+                watch.latest(Shares.class).map(shares -> shares.sites().get(id)));
+    }
+
+    private String previewPictures() {
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        shown.forEach((probe, previews) -> {
+            Preview first = previews.firstEntry().getValue();
+            List<String> row = new ArrayList<>(List.of(Picture.of(first.labels()) + "mask"));
+            previews.values()
+                    .forEach(one -> row.add(Picture.of(one.image(), run.isRgb(), "preview") + "step "
+                            + one.generatedBy().step()));
+            rows.putIfAbsent(first.site().slug(), row);
+        });
+        return Html.heading("Previews of fixed masks during training") + Html.pictures(rows);
+    }
+}

@@ -1,0 +1,31 @@
+package org.asyndgan.cli.run;
+
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.report.ImageArtifacts;
+import org.asyndgan.cli.report.RunReport;
+import org.asyndgan.segmentation.worker.TrainerResult;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The report of a segmentation trainer that runs on its own. */
+public final class TrainerReport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TrainerReport.class);
+
+    private TrainerReport() {}
+
+    /** Writes the report to the trainer's state folder, or fails with ADG-703. */
+    public static void write(TrainerResult result) {
+        RealReferences real = new RealReferences(result.real());
+        RunFolder folder = new RunFolder(result.state());
+        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
+        RunReport report = RunReport.of(
+                result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
+        report.writeTo(
+                folder, real.picturesBeside(result.synthetic(), result.run().isRgb()));
+        LOG.info("{}", report.verdict());
+        LOG.info("Report: {}", folder.report());
+    }
+}

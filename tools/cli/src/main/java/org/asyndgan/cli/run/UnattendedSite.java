@@ -1,0 +1,56 @@
+package org.asyndgan.cli.run;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.protocol.Participation;
+
+/**
+ * A site of a local run, which has no operator to resume or restart it. Its state is read from its audit log, because
+ * events may be lost or belong to an earlier start.
+ */
+final class UnattendedSite {
+
+    private final Path state;
+    private final String name;
+    private final AuditLog log;
+
+    UnattendedSite(Path state, String name) {
+        this.state = state.toAbsolutePath();
+        this.name = name;
+        this.log = new AuditLog(state, name);
+    }
+
+    String role() {
+        return "site-" + name;
+    }
+
+    /** Throws ADG-714 if the generator could wait for this site indefinitely. */
+    void requireAvailable(boolean hasExited) {
+        SiteHistory history = log.history();
+        Optional<AuditEntry> pause = history.pause();
+        if (pause.isPresent() && pause.get().by().equals(AuditEntry.WORKER)) {
+            throw unavailable("has paused itself: " + pause.get().text() + ". Free disk space if the disk is full. "
+                    + howToResume() + " If the pause recurs, start a run with a new name.");
+        }
+        boolean isExpected = history.openRuns().stream()
+                .anyMatch(seen -> !history.state(seen.run()).equals(Participation.BUDGET_SPENT.toString()));
+        if (hasExited && isExpected) {
+            throw unavailable("was stopped before the end of the run. "
+                    + (pause.isPresent() ? howToResume() : "Repeat this command with --resume."));
+        }
+    }
+
+    private String howToResume() {
+        return "Run `asyndgan runs resume --state '" + state + "' --name " + name
+                + "`, then repeat this command with --resume.";
+    }
+
+    private CodedException unavailable(String why) {
+        return new CodedException(ErrorCode.SITE_UNAVAILABLE, "Site " + name + " " + why);
+    }
+}

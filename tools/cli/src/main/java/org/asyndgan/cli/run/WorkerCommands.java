@@ -1,0 +1,109 @@
+package org.asyndgan.cli.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.worker.SiteSecret;
+import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.localstack.LocalStack;
+
+/** The command lines of a local run's workers. */
+record WorkerCommands(LocalStack stack, RunFolder folder) {
+
+    private static final Pattern ROLE_PROPERTY = Pattern.compile("asyndgan\\.(generator|site|segmenter|live)\\..*");
+
+    /** Returns the command lines of the generator, the sites and the segmentation trainer. */
+    Map<String, List<String>> byRole(LocalData data) {
+        String sites = "--sites=" + String.join(",", data.siteNames());
+        Map<String, List<String>> commands = new LinkedHashMap<>();
+        commands.put(ManagedWorkers.GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
+        Map<String, Path> ledgers = ledgers(data);
+        data.siteNames().forEach(site -> commands.put("site-" + site, site(site, ledgers)));
+        commands.put(ManagedWorkers.SEGMENTER, segmenter(data));
+        return commands;
+    }
+
+    void writeSecrets(LocalData data) {
+        // Secrets derived from the seed make a run reproducible. Differential privacy needs random ones.
+        if (!folder.local().hasDifferentialPrivacy()) {
+            data.siteIds()
+                    .forEach(site -> SiteSecret.write(
+                            folder.state(),
+                            site,
+                            SimulatedSecret.of(folder.run().seed(), site)));
+        }
+    }
+
+    /** Builds a command line from a subcommand, its flags, the common flags and the properties that apply to it. */
+    List<String> of(String subcommand, List<String> flags) {
+        List<String> command = new ArrayList<>(List.of(
+                subcommand,
+                "--run=" + folder.run().name(),
+                "--brokers=" + stack.broker().bootstrapServers(),
+                "--registry=" + stack.registry().url(),
+                "--state=" + folder.state(),
+                "--threads=" + folder.threads().orElse(1)));
+        command.addAll(flags);
+        if (!subcommand.equals("live")) {
+            command.add("--http-port=0");
+        }
+        if (subcommand.equals("replay")) {
+            folder.local().referenceFolder().ifPresent(scans -> command.add("--reference=" + scans));
+        }
+        folder.local().properties().forEach((name, value) -> {
+            if (name.startsWith("asyndgan." + subcommand)
+                    || !ROLE_PROPERTY.matcher(name).matches()) {
+                command.add("--set=" + name + "=" + value);
+            }
+        });
+        return command;
+    }
+
+    private Map<String, Path> ledgers(LocalData data) {
+        LocalSettings local = folder.local();
+        if (!local.hasDifferentialPrivacy() || local.properties().containsKey("asyndgan.site.privacy-ledger")) {
+            return Map.of();
+        }
+        return LocalLedgers.assign(folder.path().resolveSibling("ledgers"), data.sites());
+    }
+
+    private List<String> site(String site, Map<String, Path> ledgers) {
+        LocalSettings local = folder.local();
+        List<String> flags = labelMap(LabelMapping.parse(local.labelMap()).of(site));
+        // The parent command has already shown the warnings.
+        flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept=all"));
+        // No approval is needed: the user of a local run already has all the images.
+        flags.add("--approval=DANGEROUSLY_UNCHECKED");
+        if (!local.properties().containsKey("asyndgan.site.copy-check")) {
+            // Pausing on a copy alarm would protect nothing here, and no operator is present to resume the run.
+            flags.add("--copy-check=REPORT");
+        }
+        if (ledgers.containsKey(site)) {
+            flags.add("--privacy-ledger=" + ledgers.get(site));
+        }
+        return of("site", flags);
+    }
+
+    private List<String> segmenter(LocalData data) {
+        List<String> flags = labelMap(LabelMapping.parse(folder.local().labelMap()));
+        flags.addAll(List.of("--score-only", "--accept=all"));
+        flags.add(data.folder().sites().stream()
+                .filter(site -> !site.cases(Split.TEST).isEmpty())
+                .map(site -> folder.data().resolve(site.name()).toString())
+                .collect(Collectors.joining(",", "--test=", "")));
+        return of("segment", flags);
+    }
+
+    private static List<String> labelMap(LabelMapping mapping) {
+        return new ArrayList<>(mapping.equals(LabelMapping.NONE) ? List.of() : List.of("--label-map=" + mapping));
+    }
+}

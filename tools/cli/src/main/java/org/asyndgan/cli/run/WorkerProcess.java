@@ -1,0 +1,123 @@
+package org.asyndgan.cli.run;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.runtime.StopSignal;
+import org.asyndgan.runtime.Worker;
+
+/** A worker's child process and its log file. */
+public final class WorkerProcess {
+
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
+
+    private static final String EMPTY_LOG = "its log is empty";
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private final String name;
+    private final Process process;
+    private final WorkerLog log;
+
+    /** Wraps a process whose output starts at byte offset {@code from} of the log. */
+    WorkerProcess(String name, Process process, Path log, long from) {
+        this.name = name;
+        this.process = process;
+        this.log = new WorkerLog(log, from);
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    public boolean isDone() {
+        return !process.isAlive() && process.exitValue() == 0;
+    }
+
+    /** Fails with ADG-704 if the process has failed. */
+    public void requireHealthy() {
+        if (!isAlive() && !isDone()) {
+            String what = exitCode() == KILLED
+                    ? " was killed (exit code " + KILLED + "), either manually or by the operating system"
+                            + " because memory ran out (check dmesg). Use fewer sites, smaller batches or images, or"
+                            + " a machine with more memory."
+                    : " exited with code " + exitCode() + ": " + failureMessage();
+            throw new CodedException(
+                    ErrorCode.WORKER_FAILED,
+                    "The " + name.replace('-', ' ') + what + " Its log is " + log.path() + ".");
+        }
+    }
+
+    /** Returns the last log line if the worker reported its own failure, otherwise the last error line. */
+    private String failureMessage() {
+        List<String> lines = log.lines();
+        String last = lines.isEmpty() ? EMPTY_LOG : lines.get(lines.size() - 1);
+        if (process.exitValue() != Worker.FAILED) {
+            last = lines.stream()
+                    .filter(WorkerProcess::isError)
+                    .reduce((earlier, later) -> later)
+                    .orElse(last);
+        }
+        String message = last.strip();
+        return message.endsWith(".") || message.endsWith(")") ? message : message + ".";
+    }
+
+    private static boolean isError(String line) {
+        String upper = line.toUpperCase(Locale.ROOT);
+        return upper.contains(" ERROR ")
+                || line.startsWith("Exception in thread")
+                || upper.contains("OUTOFMEMORYERROR");
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
+    public int exitCode() {
+        return process.exitValue();
+    }
+
+    /** The address of {@code /health}, parsed from the log; empty until the worker is serving. */
+    public Optional<URI> endpoint() {
+        return log.endpoint();
+    }
+
+    /** Sends SIGKILL and waits for the process to exit. */
+    public void kill() {
+        process.destroyForcibly();
+        awaitExit(LIMIT);
+    }
+
+    /** Sends SIGTERM; the worker saves its state first. */
+    public void requestStop() {
+        process.destroy();
+    }
+
+    /** Waits for the process to exit, forwarding any stop signal, and returns its exit code. */
+    public int awaitExit(StopSignal stop) {
+        while (isAlive() && !stop.isRequested()) {
+            stop.await(POLL);
+        }
+        requestStop();
+        return process.onExit().join().exitValue();
+    }
+
+    /** Waits for the process to exit, and kills it if the time limit expires. */
+    public void awaitExit(Duration limit) {
+        try {
+            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

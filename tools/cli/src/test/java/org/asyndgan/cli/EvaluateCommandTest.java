@@ -1,0 +1,80 @@
+package org.asyndgan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.report.TestSamples;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EvaluateCommandTest {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size",
+            16,
+            "image.labels",
+            List.of(0, 2, 255),
+            "segmentation.steps",
+            1,
+            "segmentation.batchSize",
+            2,
+            "segmentation.width",
+            4));
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void givesThreeRowsAndDoesNotReuseThemForAnotherDataSet() throws IOException {
+        TinyTraining.in(root);
+
+        TinyTraining.succeed(evaluate(TestSamples.export(root, RUN, 3)));
+
+        assertThat(new ObjectMapper()
+                        .readTree(root.resolve("out/report.json").toFile())
+                        .get("scores"))
+                .extracting(uNet -> uNet.get("name").asText() + " " + uNet.get("samples"))
+                .containsExactly("asyndgan 3", "real-mercy 5", "asyndgan+real-mercy 8");
+        assertThat(root.resolve("out/report.html"))
+                .content()
+                .contains("Dice on own patients")
+                .doesNotContain("other sites");
+        assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
+                .contains("ADG-623", "synthetic was");
+    }
+
+    @Test
+    void warnsOfUndertrainingOnlyBelowTheDefaultSteps() {
+        assertThat(String.join(" ", EvaluateCommand.caveats(200)))
+                .contains("held out during the run", "only 200", "--segmentation-steps 1000");
+        assertThat(EvaluateCommand.caveats(1000)).singleElement().asString().contains("held out during the run");
+    }
+
+    @Test
+    void refusesATruncatedDataSet() throws IOException {
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        Path file = dataset.path().resolve("samples.bin");
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 2 * SampleFile.bytesPerSample(RUN)));
+
+        assertThat(TinyTraining.refused(evaluate(dataset))).contains("ADG-460", "checksum");
+    }
+
+    private String[] evaluate(SyntheticFolder dataset) {
+        return new String[] {
+            "evaluate",
+            "--label-map=2=unlabelled",
+            "--synthetic=" + dataset.path(),
+            "--data=" + root.resolve("data/mercy"),
+            "--out=" + root.resolve("out")
+        };
+    }
+}

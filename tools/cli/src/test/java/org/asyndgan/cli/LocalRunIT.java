@@ -1,0 +1,150 @@
+package org.asyndgan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.SafeTensors;
+import org.asyndgan.nn.network.StateDictionary;
+import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Resumes a local run, exports its weights, starts another run from them and replays it. */
+@Tag("long")
+class LocalRunIT {
+
+    @TempDir
+    static Path folder;
+
+    private static TinyTraining tiny;
+    private static RunFolder first;
+
+    @BeforeAll
+    static void trains() throws IOException {
+        tiny = TinyTraining.in(folder);
+        tiny.train("first");
+        first = RunFolder.existing(tiny.runs(), "first");
+    }
+
+    @Test
+    void aRunInterruptedAmongItsUNetsContinuesWithItsOwnImagesAndSettings() throws IOException {
+        JsonNode before = report();
+        var scoredAt = Files.getLastModifiedTime(score("real-all"));
+        Files.delete(first.report());
+        Files.delete(score("real-mercy"));
+        // In a new run, a case of this name would become the test case.
+        tiny.write("mercy", -1);
+
+        TinyTraining.succeed(resume("--no-live"));
+
+        assertThat(first.report()).exists();
+        assertThat(Files.getLastModifiedTime(score("real-all"))).isEqualTo(scoredAt);
+        for (String part : List.of("/sites", "/scores", "/training/adversarialLoss")) {
+            assertThat(report().at(part)).as(part).isNotEmpty().isEqualTo(before.at(part));
+        }
+    }
+
+    @Test
+    void cardAndReportStateTheSitesCopyChecks() throws IOException {
+        String result = "ran at 2 of 2 sites and raised no alarm";
+
+        assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
+                .content()
+                .contains(result);
+        assertThat(report().at("/training/copyCheck").asText()).contains(result);
+    }
+
+    @Test
+    void aHospitalReproducesItsThreeRowsFromTheDataSet() throws IOException {
+        Path out = folder.resolve("evaluation");
+
+        TinyTraining.succeed(
+                "evaluate",
+                "--synthetic=" + SyntheticFolder.of(first.path()).path(),
+                "--data=" + folder.resolve("data/north"),
+                "--out=" + out);
+
+        JsonNode own =
+                new ObjectMapper().readTree(out.resolve("report.json").toFile()).at("/utility/sites/0/ownPatients");
+        assertThat(own.at("/both/value").isNumber()).isTrue();
+        assertThat(own).isEqualTo(report().at("/utility/sites/1/ownPatients"));
+    }
+
+    @Test
+    void aFinishedRunIsNotProlonged() {
+        assertThat(TinyTraining.refused(resume("--steps=20"))).contains("steps 10, not 20");
+    }
+
+    @Test
+    void anotherRunBeginsWithExportedWeightsAndReplaysWithoutTheirFile() throws IOException {
+        Path generator = export("generator");
+        Path segmenter = export("segmenter");
+
+        tiny.train(
+                "second",
+                "--no-baselines",
+                "--accept=all",
+                "--no-live",
+                "--initial-weights=" + generator,
+                "--set=asyndgan.segmenter.initial-weights=" + segmenter);
+
+        RunFolder second = RunFolder.existing(tiny.runs(), "second");
+        Path copy = second.stateOf("generator").resolve("initial.safetensors");
+        assertThat(SafeTensors.read(copy)).isEqualTo(SafeTensors.read(generator));
+        assertThat(SafeTensors.read(second.stateOf("segmenter").resolve("initial.safetensors")))
+                .isEqualTo(SafeTensors.read(segmenter));
+        assertThat(SyntheticFolder.of(second.path()).path().resolve("README.md"))
+                .content()
+                .contains("weights from an earlier run", "10 steps in total");
+        Path again = folder.resolve("again.safetensors");
+        TinyTraining.succeed("export", "--state=" + second.stateOf("generator"), "--out=" + again);
+        assertThat(NetworkFile.read(again).origin())
+                .extracting(WeightsOrigin::complete, WeightsOrigin::runs, WeightsOrigin::steps)
+                .containsExactly(true, 2, 20L);
+        Files.delete(generator);
+        TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
+        // The weights of the seed do not lead to the recorded ones.
+        try (Network seeded = CentralGenerator.network(second.run())) {
+            SafeTensors.write(copy, StateDictionary.of(seeded.parameters()), Map.of());
+        }
+        TinyTraining.refused("replay", "second", "--runs=" + tiny.runs());
+    }
+
+    private static String[] resume(String flag) {
+        return new String[] {
+            "train", "--resume", "--run=first", "--runs=" + tiny.runs(), "--data=" + folder.resolve("data"), flag
+        };
+    }
+
+    private static Path export(String role) {
+        Path file = folder.resolve(role + ".safetensors");
+        TinyTraining.succeed("export", "--state=" + first.stateOf(role), "--out=" + file);
+        return file;
+    }
+
+    private static Path score(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(first.path().resolve("baselines"))) {
+            return files.filter(file -> file.getFileName().toString().matches(name + ".*json"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static JsonNode report() throws IOException {
+        return new ObjectMapper().readTree(first.path().resolve("report.json").toFile());
+    }
+}

@@ -1,0 +1,155 @@
+package org.asyndgan.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/** base ← nn, imaging ← protocol ← kafka ← runtime ← the three workers and the live page ← cli. */
+@AnalyzeClasses(packages = "org.asyndgan", importOptions = ImportOption.DoNotIncludeTests.class)
+class ModuleDirectionsTest {
+
+    private static final String JACKSON = "com.fasterxml.jackson..";
+
+    @ArchTest
+    static final ArchRule base = knowsOnly("base").because("every module depends on it");
+
+    @ArchTest
+    static final ArchRule nn = knowsOnly("nn", JACKSON, "com.sun.management", "org.nd4j..", "org.bytedeco..")
+            .because("its numbers must be checked without a GAN or Kafka");
+
+    @ArchTest
+    static final ArchRule imaging = knowsOnly(
+                    "imaging", JACKSON, "com.twelvemonkeys..", "io.jhdf..", "org.apache.commons.csv")
+            .because("data sets, images and metrics need no network");
+
+    @ArchTest
+    static final ArchRule protocol = knowsOnly("protocol", JACKSON, "org.asyndgan.nn..", "org.asyndgan.imaging..")
+            .because("the algorithms depend on it");
+
+    @ArchTest
+    static final ArchRule snapshots = knowsOnly(
+                    "runtime.checkpoint", JACKSON, "org.asyndgan.nn..", "org.asyndgan.protocol..")
+            .because("the algorithms depend on them");
+
+    @ArchTest
+    static final ArchRule generator = algorithmOf("generator");
+
+    @ArchTest
+    static final ArchRule discriminator = algorithmOf("discriminator");
+
+    @ArchTest
+    static final ArchRule segmentation = algorithmOf("segmentation");
+
+    @ArchTest
+    static final ArchRule privacy = knowsOnly("discriminator.algorithm.privacy", "org.asyndgan.protocol")
+            .because("an auditor must be able to read it by itself");
+
+    @ArchTest
+    static final ArchRule kafka = knowsNone(
+                    "kafka", "org.asyndgan.runtime..", "org.asyndgan..worker..", "org.asyndgan.cli..", "io.micronaut..")
+            .because("adapters stand below the applications");
+
+    @ArchTest
+    static final ArchRule federation = knowsNone(
+                    "federation", "org.asyndgan.runtime..", "org.asyndgan..worker..", "org.asyndgan.cli..")
+            .because("kits and rights are made before any worker runs");
+
+    @ArchTest
+    static final ArchRule evaluation = knowsNone(
+                    "segmentation.evaluation", "org.asyndgan.kafka..", "org.asyndgan.cli..")
+            .because("comparisons run in one process");
+
+    @ArchTest
+    static final ArchRule sitePage = knowsNone(
+                    "discriminator.page",
+                    "org.asyndgan.kafka..",
+                    "org.asyndgan.schemas..",
+                    "org.apache.kafka..",
+                    "java.net.http..")
+            .because("it shows real images, which nothing may send anywhere");
+
+    @ArchTest
+    static final ArchRule applications = slices().matching("org.asyndgan.(generator|discriminator|segmentation|live)..")
+            .should()
+            .notDependOnEachOther()
+            .because("each runs in a process of its own, at another organisation");
+
+    @ArchTest
+    static final ArchRule nativeCode = noClasses()
+            .that()
+            .resideOutsideOfPackages("org.asyndgan.nn.kernel..", "org.asyndgan.nn.torch..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.nd4j..", "org.bytedeco..")
+            .because("one package an engine handles native memory");
+
+    @ArchTest
+    static final ArchRule clocks = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "org.asyndgan..algorithm..", "org.asyndgan.protocol..", "org.asyndgan.runtime.checkpoint")
+            .should()
+            .callMethod(System.class, "currentTimeMillis")
+            .orShould()
+            .callMethod(System.class, "nanoTime")
+            .orShould()
+            .callMethod(Instant.class, "now")
+            .because("a run must replay, so time is handed in");
+
+    @ArchTest
+    static final ArchRule cycles = slices().matching("org.asyndgan.(**)")
+            .should()
+            .beFreeOfCycles()
+            .because("packages are read in one direction");
+
+    @ArchTest
+    static void noTwoTypesShareAName(JavaClasses all) {
+        // A '$' marks nested types and the classes that Micronaut generates.
+        assertThat(all.stream().filter(type -> !type.getName().contains("$")).map(JavaClass::getSimpleName))
+                .filteredOn(name -> !name.equals("package-info"))
+                .doesNotHaveDuplicates();
+    }
+
+    private static ArchRule algorithmOf(String worker) {
+        return knowsOnly(
+                        worker + ".algorithm",
+                        JACKSON,
+                        "org.asyndgan.nn..",
+                        "org.asyndgan.imaging..",
+                        "org.asyndgan.protocol..",
+                        "org.asyndgan.runtime.checkpoint")
+                .because("the algorithm must run and be tested without Kafka, Avro or Micronaut");
+    }
+
+    /** Beside the JDK, base and itself. */
+    private static ArchRule knowsOnly(String part, String... others) {
+        String own = "org.asyndgan." + part + "..";
+        String[] known = Stream.concat(Stream.of("java..", "javax..", "org.asyndgan.base", own), Stream.of(others))
+                .toArray(String[]::new);
+        return classes()
+                .that()
+                .resideInAPackage(own)
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(known);
+    }
+
+    private static ArchRule knowsNone(String part, String... others) {
+        return noClasses()
+                .that()
+                .resideInAPackage("org.asyndgan." + part + "..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(others);
+    }
+}

@@ -1,0 +1,109 @@
+package org.asyndgan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code privacy audit} of a run. */
+@Tag("long")
+class PrivacyAuditIT {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void attacksEachSiteAndWritesNothingButItsPageAndNumbers() throws Exception {
+        TinyTraining run = TinyTraining.in(folder);
+        markHeldOut(folder.resolve("data"), 2);
+        run.train("audited", "--no-baselines", "--no-live", "--accept=all");
+        Path path = run.runs().resolve("audited");
+        List<String> before = inside(path);
+
+        TinyTraining.succeed(audit(run));
+
+        JsonNode numbers = numbers(path);
+        for (String site : List.of("mercy", "north")) {
+            for (String attack : List.of(
+                    "masks",
+                    "synthetic data",
+                    "discriminator",
+                    "curious generator, loss",
+                    "image matched with its mask")) {
+                assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
+            }
+            assertThat(numbers.path(site).path("reconstructions"))
+                    .hasSize(7)
+                    .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
+        }
+        assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
+        assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json", "linkage.json"));
+        assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
+
+        Files.delete(path.resolve("audit.json"));
+        Files.delete(path.resolve("linkage.json"));
+        markHeldOut(path.resolve("data"), 1);
+
+        assertThat(TinyTraining.refused(audit(run))).contains("(ADG-325)");
+        assertThat(path.resolve("audit.json")).doesNotExist();
+        assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
+    }
+
+    private String[] audit(TinyTraining run) {
+        return new String[] {"privacy", "audit", "--run=audited", "--images=1", "--runs=" + run.runs()};
+    }
+
+    private JsonNode numbers(Path run) throws IOException {
+        return new ObjectMapper().readTree(run.resolve("audit.json").toFile());
+    }
+
+    /** An attack's AUC or accuracy. */
+    private static double number(JsonNode numbers, String site, String attack) {
+        for (JsonNode curve : numbers.path(site).path("membership")) {
+            if (curve.path("name").asText().equals(attack)) {
+                return curve.required("auc").required("value").asDouble();
+            }
+        }
+        for (JsonNode hits : numbers.path(site).path("other")) {
+            if (hits.path("name").asText().equals(attack)) {
+                return hits.path("right").asDouble() / hits.path("trials").asDouble();
+            }
+        }
+        throw new AssertionError("No attack " + attack + " on " + site + " in " + numbers);
+    }
+
+    private static List<String> inside(Path path) throws IOException {
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    private static List<String> with(List<String> names, String... more) {
+        List<String> all = new ArrayList<>(names);
+        all.addAll(List.of(more));
+        return all.stream().sorted().toList();
+    }
+
+    /** Holds out the last of each site's six cases; an audit needs at least two. */
+    private static void markHeldOut(Path data, int samples) throws IOException {
+        StringBuilder manifest = new StringBuilder("file,site,split\n");
+        for (String site : new String[] {"mercy", "north"}) {
+            for (int sample = 0; sample < 6; sample++) {
+                manifest.append(sample)
+                        .append(".png,")
+                        .append(site)
+                        .append(sample < 6 - samples ? ",train\n" : ",test\n");
+            }
+        }
+        Files.writeString(data.resolve("manifest.csv"), manifest);
+    }
+}

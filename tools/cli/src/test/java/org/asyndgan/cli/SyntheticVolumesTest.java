@@ -1,0 +1,320 @@
+package org.asyndgan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.cli.VolumesTest.refusal;
+import static org.asyndgan.cli.VolumesTest.succeed;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.run.InProcessRun;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two sites have six volumes each, of 48 x 48 x 8 voxels of 2 x 2 x 3 mm, with a bright lesion in a body. The body is
+ * darker at north. A third of the lesions have a core. The generator takes only two steps, so its images are close to the paintings.
+ */
+class SyntheticVolumesTest {
+
+    private static final List<Integer> SIZE = List.of(48, 48, 8);
+    private static final List<Integer> SPACING = List.of(2, 2, 3);
+    private static final int LESION = 5;
+    private static final int CORE = 9;
+
+    @TempDir
+    static Path shared;
+
+    private static RunSettings run;
+    private static List<SharedMasks> sites;
+    private static List<SyntheticSample> published;
+    private static Path generator;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void trainOnPatchesAndPublishTheRealMasks() throws IOException {
+        Random noise = new Random(1);
+        for (int patient = 0; patient < 14; patient++) {
+            Path site = shared.resolve(patient % 2 == 0 ? "data/mercy" : "data/north");
+            String split = patient < 12 ? "Tr" : "Ts";
+            TestVolume.Values labels = labels(patient);
+            int tissue = patient % 2 == 0 ? 500 + 15 * patient : 200 + 5 * patient;
+            TestVolume.of(SIZE, SPACING, labels).write(site.resolve("labels" + split + "/p" + patient + ".nii"));
+            TestVolume.of(
+                            SIZE,
+                            SPACING,
+                            (x, y, z) -> Math.hypot(x - 24, y - 24) > 20
+                                    ? 0
+                                    : noise.nextInt(40) + (labels.at(x, y, z) > 0 ? 1000 : tissue + 3 * x))
+                    .write(site.resolve("images" + split + "/p" + patient + "_0000.nii"));
+        }
+        DatasetFolder data = DatasetFolder.open(shared.resolve("data"));
+        Map<String, Object> given = Map.of(
+                "image.patch",
+                32,
+                "steps",
+                2,
+                "mode",
+                "SYNC",
+                "generator.width",
+                4,
+                "generator.samples",
+                96,
+                "generator.realMasks",
+                true);
+        run = DataSettings.apply(
+                RunSettings.DEFAULT.with(given),
+                given.keySet(),
+                DatasetSummary.of(data).profile(),
+                false);
+        sites = data.sites().stream()
+                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16])
+                        .withStatistics(run))
+                .toList();
+        generator = shared.resolve(GeneratorFile.NAME);
+        published = train(sites.get(0), sites.get(1), generator);
+    }
+
+    private static TestVolume.Values labels(int patient) {
+        return (x, y, z) -> {
+            double distance = Math.hypot(Math.hypot(x - 17 - patient, y - 20 - patient % 5), 1.5 * (z - 3));
+            return distance < 3.5 && patient % 3 == 0 ? CORE : distance < 6 + patient % 3 ? LESION : 0;
+        };
+    }
+
+    private static List<SyntheticSample> train(SharedMasks mercy, SharedMasks north, Path file) {
+        try (Network network = CentralGenerator.network(run);
+                LocalSite first = LocalSite.of(run, mercy, new byte[16], Optional.empty());
+                LocalSite second = LocalSite.of(run, north, new byte[16], Optional.empty())) {
+            CentralGenerator centre = CentralGenerator.of(run, network);
+            var loops = new InProcessRun(
+                    centre, List.of(first.discriminator(), second.discriminator()), Map.of(), GeneratorObserver.NONE);
+            loops.runTo(1);
+            SyntheticBatch batch = centre.generate(centre.openOf(north.site())).get(0);
+            assertThat(batch.images().shape()).containsExactly(1, 1, 32, 32);
+            loops.runTo(2);
+            List<SyntheticSample> samples = loops.publishSamples();
+            loops.generatorFile().writeTo(file);
+            return samples;
+        }
+    }
+
+    @Test
+    void exportsEachPatientsMaskAsOneVolumeOnTheGridOfTheData() throws IOException {
+        SyntheticFolder export = export(published);
+
+        assertThat(labelsIn(export.path())).hasSize(12).doesNotHaveDuplicates().isSubsetOf(realLabels());
+        assertThat(export.nnUNet(export.run())).contains("3d_fullres");
+        assertThat(export.path().resolve("README.md"))
+                .content()
+                .contains("the slices of 12 volumes", "not real anatomy");
+    }
+
+    @Test
+    void givesAllSlicesOfACaseOneAppearance() {
+        double[] tissue = published.stream()
+                .limit(48)
+                .mapToDouble(sample -> tissueOf(sample.toTrainingSample()))
+                .toArray();
+
+        double withinCases = IntStream.range(0, 6)
+                .mapToDouble(i -> StatUtils.variance(tissue, 8 * i, 8))
+                .average()
+                .orElseThrow();
+        assertThat(withinCases).isPositive().isLessThan(StatUtils.variance(tissue) / 10);
+    }
+
+    @Test
+    void usesTheStyleButNoShapeOfASiteThatWithholdsTheSliceOrder() throws IOException {
+        SyntheticFolder export = export(train(sites.get(0), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
+
+        List<TestVolume> ofMercy = IntStream.range(0, 28)
+                .filter(i -> i / 2 % 2 == 0)
+                .mapToObj(realLabels()::get)
+                .toList();
+        assertThat(labelsIn(export.path())).hasSize(12).isSubsetOf(ofMercy);
+        assertThat(export.samples().subList(48, 96))
+                .map(SyntheticVolumesTest::tissueOf)
+                .allMatch(tissue -> tissue < -0.1);
+    }
+
+    @Test
+    void exportsUnrelatedSlicesIfAllSitesWithholdTheOrder() {
+        SyntheticFolder export =
+                export(train(sites.get(0).withoutSliceOrder(), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
+
+        assertThat(export.samples()).hasSize(96);
+        assertThat(export.nnUNet(export.run())).doesNotContain("3d_fullres");
+        assertThat(export.path().resolve("README.md")).content().contains("train only 2d networks");
+    }
+
+    @Test
+    void theGeneratorFileHasNoRealMaskAlthoughTheDataSetHas() {
+        List<List<LabelMap>> real = IntStream.range(0, 12)
+                .mapToObj(i -> published.subList(8 * i, 8 * i + 8).stream()
+                        .map(SyntheticSample::labels)
+                        .toList())
+                .toList();
+
+        assertThat(GeneratorFile.read(generator).masks())
+                .<List<LabelMap>>map(mask -> IntStream.range(0, mask.depth())
+                        .mapToObj(mask::slice)
+                        .map(BodyMask::removed)
+                        .toList())
+                .hasSize(12)
+                .doesNotContainAnyElementsOf(real);
+    }
+
+    @Test
+    void generatesMoreCasesInOneStyleWithARareClass() throws IOException {
+        Path out = generate("more", "--cases=14", "--style=north", "--with-class=" + CORE, "--seed=1");
+
+        assertThat(labelsIn(out))
+                .hasSize(14)
+                .doesNotHaveDuplicates()
+                .doesNotContainAnyElementsOf(realLabels())
+                .allMatch(labels ->
+                        labels.voxels().contains(2) && labels.spacing().equals(SPACING));
+        assertThat(new SyntheticFolder(out).samples()).allMatch(sample -> tissueOf(sample) < -0.1);
+        assertThat(out.resolve("README.md")).content().contains("--seed 1").doesNotContain("north");
+    }
+
+    @Test
+    void repeatsCasesOnlyWithTheSameSeed() {
+        Path first = generate("first", "--cases=1", "--seed=1").resolve("origin.txt");
+
+        assertThat(generate("same", "--cases=1", "--seed=1").resolve("origin.txt"))
+                .hasSameTextualContentAs(first);
+        assertThat(new SyntheticFolder(generate("other", "--cases=1", "--seed=2")).samples())
+                .isNotEqualTo(new SyntheticFolder(first.getParent()).samples());
+    }
+
+    @Test
+    void paintsAUsersMaskInsideABodyAtTheSpacingOfTheRun() throws IOException {
+        TestVolume.Values box = (x, y, z) -> x / 8 == 2 && y / 12 == 2 && z / 2 == 2 ? 1 : 0;
+        TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * box.at(x / 2, y / 2, z / 3))
+                .write(folder.resolve("own/a.nrrd"));
+
+        Path out = generate("mine", "--masks=" + folder.resolve("own"), "--style=mercy", "--seed=1");
+
+        assertThat(labelsIn(out)).containsExactly(TestVolume.of(SIZE, SPACING, box));
+        TrainingSample slice = new SyntheticFolder(out).samples().get(4);
+        assertThat(slice.image().at(0)).isEqualTo(-1);
+        assertThat(tissueOf(slice)).isBetween(-0.1, 0.6);
+        assertThat(slice.image().at(30 * 48 + 20)).isGreaterThan(0.7f);
+        assertThat(out.resolve("README.md"))
+                .content()
+                .contains("the user supplied them", "Body outlines are blends")
+                .doesNotContain("The same holds");
+    }
+
+    @Test
+    void refusesMasksWithOtherClassesOrGeometry() throws IOException {
+        assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x / 47 * 3)))
+                .contains("value 3", "--label-map 3=", "ADG-207");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(20, 20, 3), labels(0))))
+                .contains("spacing", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(6, 6, 3), labels(0))))
+                .contains("outside that square", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x + y < 4 ? LESION : 0)))
+                .contains("outside the bodies", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 300), labels(0))))
+                .contains("mm apart", "ADG-716");
+        assertThat(folder.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void refusesAMaskThatItsSpacingMakesFarShorterOrLongerThanTheRunsVolumes() throws IOException {
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(1, 1, 1), labels(1))))
+                .contains("a depth of 3", "8 to 8 slices", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 9), labels(1)))).contains("a depth of 24", "ADG-716");
+    }
+
+    @Test
+    void refusesADamagedGeneratorFile() throws IOException {
+        byte[] bytes = Files.readAllBytes(generator);
+        bytes[bytes.length - 2] ^= 1;
+
+        assertThat(refusal(
+                        "generate",
+                        "--generator=" + Files.write(folder.resolve("g"), bytes),
+                        "--out=" + folder.resolve("out")))
+                .contains("checksum", "ADG-715");
+    }
+
+    private String refusalOf(TestVolume mask) throws IOException {
+        Path own = mask.write(folder.resolve("own/a.nii")).getParent();
+        return refusal(
+                "generate", "--generator=" + generator, "--masks=" + own, "--seed=1", "--out=" + folder.resolve("out"));
+    }
+
+    private Path generate(String name, String... flags) {
+        Path out = folder.resolve(name);
+        succeed(Stream.concat(Stream.of("generate", "--generator=" + generator, "--out=" + out), Stream.of(flags))
+                .toArray(String[]::new));
+        return out;
+    }
+
+    private SyntheticFolder export(List<SyntheticSample> samples) {
+        try (SampleFile file = new SampleFile(folder, run)) {
+            samples.forEach(file::add);
+            SyntheticFolder.of(folder).write(file, run, List.of());
+        }
+        return SyntheticFolder.of(folder);
+    }
+
+    /** The median of the unlabelled pixels that are not air. */
+    private static double tissueOf(TrainingSample sample) {
+        double[] values = IntStream.range(0, sample.labels().size())
+                .filter(p -> sample.labels().at(p) == 0 && sample.image().at(p) > -0.8)
+                .mapToDouble(sample.image()::at)
+                .toArray();
+        return values.length == 0 ? -1 : StatUtils.percentile(values, 50);
+    }
+
+    /** Each patient's labels as class indices, followed by their mirror image. */
+    private static List<TestVolume> realLabels() {
+        return IntStream.range(0, 28)
+                .mapToObj(i ->
+                        TestVolume.of(SIZE, SPACING, (x, y, z) -> labels(i / 2).at(i % 2 == 0 ? x : 47 - x, y, z) / 4))
+                .toList();
+    }
+
+    private static List<TestVolume> labelsIn(Path dataset) throws IOException {
+        List<TestVolume> labels = new ArrayList<>();
+        for (Path file : Listing.all(dataset.resolve("labelsTr"))) {
+            labels.add(TestVolume.readLabels(file));
+        }
+        return labels;
+    }
+}

@@ -1,0 +1,97 @@
+package org.asyndgan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+
+/** Runs {@code asyndgan train} on two sites of small images, with minimal steps and feature maps. */
+record TinyTraining(Path folder) {
+
+    static final int SIDE = 32;
+
+    /** Writes the images into {@code data}. */
+    static TinyTraining in(Path folder) throws IOException {
+        TinyTraining run = new TinyTraining(folder);
+        for (String site : new String[] {"mercy", "north"}) {
+            for (int index = 0; index < 6; index++) {
+                run.write(site, index);
+            }
+        }
+        return run;
+    }
+
+    void write(String site, int index) throws IOException {
+        write(site, "images", index, 100 + index);
+        write(site, "labels", index, 255);
+    }
+
+    private void write(String site, String kind, int index, int value) throws IOException {
+        BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
+        for (int x = 0; x < SIDE / 2 + index; x++) {
+            for (int y = 0; y < SIDE; y++) {
+                picture.getRaster().setSample(x, y, 0, value);
+            }
+        }
+        Path file = folder.resolve("data").resolve(site).resolve(kind).resolve(index + ".png");
+        Files.createDirectories(file.getParent());
+        assertThat(ImageIO.write(picture, "png", file.toFile())).isTrue();
+    }
+
+    Path runs() {
+        return folder.resolve("runs");
+    }
+
+    /** Trains, and fails with the command's output if it does not succeed. */
+    void train(String run, String... more) {
+        String[] arguments = {
+            "train",
+            "--data=" + folder.resolve("data"),
+            "--run=" + run,
+            "--runs=" + runs(),
+            "--image-size=" + SIDE,
+            "--steps=10",
+            "--batch-size=2",
+            "--generator-width=4",
+            "--generator-blocks=1",
+            "--discriminator-width=4",
+            "--discriminator-layers=2",
+            "--segmentation-steps=5",
+            "--segmentation-width=4"
+        };
+        succeed(Stream.concat(Stream.of(arguments), Stream.of(more)).toArray(String[]::new));
+    }
+
+    /** Runs a command that must succeed; a failure includes its output. */
+    static void succeed(String... arguments) {
+        StringWriter output = new StringWriter();
+        assertThat(execute(output, arguments))
+                .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)
+                .isZero();
+    }
+
+    /** Runs a command that must fail, and returns its output. */
+    static String refused(String... arguments) {
+        StringWriter output = new StringWriter();
+        assertThat(execute(output, arguments))
+                .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)
+                .isEqualTo(1);
+        return output.toString();
+    }
+
+    private static int execute(StringWriter output, String... arguments) {
+        int code = Asyndgan.commandLine()
+                .setOut(new PrintWriter(output, true))
+                .setErr(new PrintWriter(output, true))
+                .execute(arguments);
+        System.out.print(output);
+        return code;
+    }
+}

@@ -1,0 +1,75 @@
+package org.asyndgan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What can be done with a run that has ended: an export, and a hospital's own segmentation trainer. */
+@Tag("long")
+class TrainerReportIT {
+
+    private static final List<String> TRAINING_SETS = List.of("asyndgan", "real-mercy", "asyndgan+real-mercy");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void comparesSyntheticWithOwnImagesAlsoAfterARestart() throws IOException {
+        TinyTraining tiny = TinyTraining.in(folder);
+        tiny.train("first", "--no-baselines", "--no-live");
+        Path exported = folder.resolve("generator.safetensors");
+        Path generator = RunFolder.existing(tiny.runs(), "first").stateOf("generator");
+        TinyTraining.succeed("export", "--average", "--state=" + generator, "--out=" + exported);
+        assertThat(NetworkFile.read(exported).metadata()).containsKeys("site-code.mercy", "site-code.north");
+
+        Path state = folder.resolve("state/first/segmenter");
+        try (LocalStack stack = LocalStack.open(tiny.runs().resolve("first"))) {
+            segment(stack);
+
+            JsonNode scores = scores(state);
+            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactlyElementsOf(TRAINING_SETS);
+            // One of the six cases is held out.
+            assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(1);
+            assertThat(scores.get(1).get("samples").asInt()).isEqualTo(5);
+            assertThat(Files.readString(state.resolve("report.html")))
+                    .contains("asyndgan+real-mercy", "pre-training on the synthetic images", ">synthetic<")
+                    .doesNotContain("Kafka traffic", "{{");
+            assertThat(state.resolve("asyndgan+real-mercy.safetensors")).exists();
+            Files.delete(state.resolve("report.html"));
+
+            segment(stack);
+
+            assertThat(state.resolve("report.html")).exists();
+            assertThat(scores(state)).isEqualTo(scores);
+        }
+    }
+
+    private void segment(LocalStack stack) {
+        TinyTraining.succeed(
+                "segment",
+                "--run=first",
+                "--brokers=" + stack.broker().bootstrapServers(),
+                "--registry=" + stack.registry().url(),
+                "--http-port=0",
+                "--test=" + folder.resolve("data/mercy"),
+                "--own-cases",
+                "--state=" + folder.resolve("state"));
+    }
+
+    private static JsonNode scores(Path state) throws IOException {
+        return new ObjectMapper()
+                .readTree(state.resolve("report.json").toFile())
+                .get("scores");
+    }
+}

@@ -1,0 +1,112 @@
+package org.asyndgan.cli.attack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.base.Seed;
+import org.asyndgan.cli.attack.MaskMembership.Candidate;
+import org.asyndgan.generator.algorithm.mask.MaskModel;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Test;
+
+class MaskMembershipTest {
+
+    private static final int SIDE = 48;
+    private static final int MEMBERS = 60;
+
+    @Test
+    void findsEveryMemberWhoseVolumeIsPublishedInAnyOrientation() {
+        List<CaseMask> published = IntStream.range(0, 8)
+                .mapToObj(i -> head(i, 3, 0).map(new Dihedral(i % 8)::of))
+                .toList();
+
+        Map<String, Double> aucs = attack(published);
+
+        assertThat(aucs).hasSize(12);
+        assertThat(aucs.get("labels, in place: best")).isGreaterThan(0.99);
+        assertThat(aucs.get("labels, aligned: calibrated")).isGreaterThan(0.99);
+        assertThat(aucs.get("body, aligned: best")).isGreaterThan(0.99);
+    }
+
+    @Test
+    void findsMovedLesionsByAligningThem() {
+        Map<String, Double> aucs =
+                attack(IntStream.range(0, MEMBERS).mapToObj(i -> head(i, 1, 4)).toList());
+
+        assertThat(aucs.get("labels, in place: best")).isLessThan(0.7);
+        assertThat(aucs.get("labels, aligned: best")).isEqualTo(1);
+    }
+
+    @Test
+    void findsNothingInTheMasksOfOtherPatients() {
+        List<CaseMask> others =
+                IntStream.range(1000, 1240).mapToObj(i -> head(i, 1, 0)).toList();
+
+        assertThat(attack(others).values()).allMatch(auc -> Math.abs(auc - 0.5) < 0.15);
+    }
+
+    @Test
+    void findsLittleInNewMasks() {
+        var model = new MaskModel(
+                IntStream.range(0, MEMBERS).mapToObj(i -> head(i, 1, 0)).toList(), 1, true, new Seed(1));
+        List<CaseMask> published = IntStream.range(0, 4 * MEMBERS)
+                .mapToObj(i -> model.sample(i % MEMBERS, i))
+                .toList();
+
+        assertThat(attack(published).values()).allMatch(auc -> auc < 0.65);
+    }
+
+    @Test
+    void countsPatientsRatherThanSlicesAndNeedsTwoNonMembers() {
+        List<Candidate> slices = IntStream.range(0, 18)
+                .mapToObj(i -> new Candidate("p" + i / 3, i < 12, head(i, 1, 0)))
+                .toList();
+        List<CaseMask> published = List.of(head(0, 1, 0));
+
+        assertThat(new MaskMembership(slices, published).attack(false))
+                .hasSize(12)
+                .allMatch(attack -> attack.members() == 4 && attack.others() == 2);
+        assertThat(new MaskMembership(slices.subList(0, 15), published).attack(false))
+                .isEmpty();
+    }
+
+    private static Map<String, Double> attack(List<CaseMask> published) {
+        int members = Math.min(MEMBERS, published.size());
+        List<Candidate> candidates = IntStream.range(0, 2 * members)
+                .mapToObj(i -> new Candidate(
+                        "p" + i, i < members, head(i, published.get(0).depth(), 0)))
+                .toList();
+        return new MaskMembership(candidates, published)
+                .attack(true).stream().collect(Collectors.toMap(Attack::name, attack -> attack.auc()
+                        .value()));
+    }
+
+    /** A body and a lesion with the patient's own wavy outlines. The lesion is moved down by {@code shift}. */
+    private static CaseMask head(int patient, int depth, int shift) {
+        double[] own = new Seed(7).at(patient).random().doubles(8).toArray();
+        return CaseMask.generate(
+                depth,
+                z -> LabelMap.generate(SIDE, SIDE, 3, p -> {
+                    int y = p / SIDE - SIDE / 2;
+                    int x = p % SIDE - SIDE / 2;
+                    if (radius(y - shift + 8 * own[0] - 4, x + 8 * own[1] - 4, 0.12, own) < 5 + z + 2 * own[2]) {
+                        return 2;
+                    }
+                    return radius(y, x, 0.02, own) < 18 + 3 * own[3] ? 1 : 0;
+                }));
+    }
+
+    private static double radius(double y, double x, double waviness, double[] phases) {
+        double angle = Math.atan2(y, x);
+        double waves = 0;
+        for (int n = 2; n < 6; n++) {
+            waves += Math.sin(n * angle + 2 * Math.PI * phases[n + 2]);
+        }
+        return Math.hypot(y, x) * (1 + waviness * waves);
+    }
+}

@@ -1,0 +1,19 @@
+package org.asyndgan.cli.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LocalSettingsTest {
+
+    @ParameterizedTest
+    @CsvSource({"withhold-body, true, true", "withhold-body, false, false", "privacy-epsilon, 8, true"})
+    void knowsWhetherTheSitesWithholdTheirBodies(String setting, String value, boolean withholds) {
+        var local = new LocalSettings("data", List.of(), true, Map.of("asyndgan.site." + setting, value));
+
+        assertThat(local.withholdsBody()).isEqualTo(withholds);
+    }
+}

@@ -1,0 +1,202 @@
+package org.asyndgan.cli.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import javax.imageio.ImageIO;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunPlanTest {
+
+    private static final double PIXELS = 64 * 64;
+
+    /** At 64 x 64 pixels the generator takes 0.09 s per step with overhead, a discriminator 0.03 s, a U-Net nothing. */
+    private static final StepTimes TIMES = new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0);
+
+    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 1, 2, 0);
+    private static final RunSettings ASYNC = RunSettings.DEFAULT;
+    private static final RunSettings SYNC = ASYNC.with("mode", "SYNC");
+    private static final LocalSettings PLAIN = new LocalSettings("data", List.of(), true, Map.of());
+    private static final LocalSettings PRIVATE =
+            new LocalSettings("data", List.of(), true, Map.of(LocalSettings.EPSILON, "8"));
+
+    @Test
+    void choosesTheLargestImageSizeThatAllowsTheDefaultSteps() {
+        // 10000 steps of 0.09 s take 15 minutes at 64 x 64 pixels, 34 at 96 x 96 and an hour at 128 x 128.
+        assertThat(chosen(plan(0.5), ASYNC, 128)).startsWith("64,");
+        assertThat(chosen(plan(0.7), ASYNC, 128)).startsWith("96,");
+        assertThat(chosen(plan(1.1), ASYNC, 128)).startsWith("128,");
+    }
+
+    @Test
+    void takesFewerStepsIfTheSmallestImagesTakeTooLong() {
+        assertThat(chosen(plan(0.066666), ASYNC, 64)).isEqualTo("64, 1999");
+        assertThat(chosen(plan(0.001), ASYNC, 64)).isEqualTo("64, 1000");
+    }
+
+    @Test
+    void takesNoLargerSizeThanImagesOrNetworksNeed() {
+        assertThat(chosen(plan(100), ASYNC, 100)).startsWith("96,");
+        assertThat(chosen(plan(100), ASYNC, 55)).startsWith("48,");
+        assertThat(chosen(plan(100), ASYNC, 5)).startsWith("16,");
+    }
+
+    @Test
+    void keepsExplicitSettings() {
+        assertThat(chosen(plan(100, "image.size"), ASYNC.with("image.size", 256), 500))
+                .startsWith("256,");
+        assertThat(chosen(plan(0.7, "steps"), ASYNC.with("steps", 20_000), 128)).isEqualTo("64, 20000");
+    }
+
+    @Test
+    void refusesHoursThatCanChangeNothing() {
+        assertThatThrownBy(() -> plan(0.25, "steps", "image.size")).hasMessageContainingAll("--hours", "--run-file");
+    }
+
+    @Test
+    void usesGivenHoursForMoreStepsUnlessTheyCostPrivacy() {
+        // At 128 x 128 pixels a step of three sites takes 1.32 s: (36000 - 60) / 1.32.
+        assertThat(chosen(plan(10), SYNC, 128)).isEqualTo("128, 27227");
+        assertThat(chosen(plan(100), SYNC, 128)).isEqualTo("128, 40000");
+        assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN), SYNC, 128))
+                .isEqualTo("96, 4000");
+        assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.of(100), PRIVATE), SYNC, 128))
+                .isEqualTo("128, 4000");
+    }
+
+    @Test
+    void shortensTheUNetsUntilTheGanHasMoreThanHalfOfTheTime() {
+        RunForecast slowUNets = new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
+
+        // 3 turns x 1.2 x 0.02 s x 16 = 1.152 s per step, in 0.45 x 900 s.
+        assertThat(plan(0.25).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
+                .isEqualTo(351);
+        assertThat(plan(1).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
+                .isEqualTo(1000);
+        assertThat(plan(0.25, "segmentation.steps")
+                        .withSchedule(SYNC, 64, slowUNets)
+                        .segmentation()
+                        .steps())
+                .isEqualTo(1000);
+    }
+
+    @Test
+    void theCombinedUNetsDoNotLowerTheImageSize() {
+        RunForecast forecast = new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS), 3, 8, 4, 2, 0);
+
+        RunSettings run = plan(1).withSchedule(SYNC, 128, forecast);
+
+        // A U-Net takes 461 s at 128 x 128 pixels. Three turns fit into 0.45 x 3600 s; four must be shortened.
+        assertThat(run.image().size()).isEqualTo(128);
+        assertThat(run.segmentation().steps()).isEqualTo(878);
+    }
+
+    @Test
+    void augmentsIfDiscriminatorsSeeEachImageOften() {
+        assertThat(augments(plan(1), 10)).isTrue();
+        assertThat(augments(plan(1), 100)).isFalse();
+        assertThat(augments(plan(1, "discriminator.augmented"), 10)).isFalse();
+        assertThat(augments(new RunPlan(Set.of(), OptionalDouble.empty(), PRIVATE), 10))
+                .isFalse();
+    }
+
+    @Test
+    void estimatesStepsByModeAndUNetsByAvailableCores() {
+        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
+
+        assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
+        assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
+        assertThat(new RunForecast(TIMES, 3, 5, 1, 1, 0).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
+        // Each U-Net takes 1.2 x 0.02 x 1000 x 16 = 384 s, so five leave 10 of the 2 x 965 processor seconds.
+        assertThat(withUNets.stepsWithin(60 + 965, ASYNC)).isEqualTo(111);
+        assertThat(withUNets.describe(ASYNC))
+                .isEqualTo(
+                        "Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets of 1000 steps in about 25 minutes");
+    }
+
+    @Test
+    void waitsForAllUNetsThatNeedTheSyntheticImages() {
+        RunForecast forecast = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 8, 4, 2, 0);
+
+        // After the GAN, two turns of 384 s. That leaves 3,000 s for steps of 0.09 s.
+        assertThat(forecast.stepsWithin(60 + 768 + 3000, ASYNC)).isEqualTo(33_333);
+        assertThat(forecast.describe(ASYNC.with("steps", 33_333))).endsWith("64 minutes");
+    }
+
+    @Test
+    void derivesUnsetSettingsFromTheImages(@TempDir Path runs) {
+        LocalSettings nuclei = new LocalSettings("../../samples/nuclei", List.of(), true, Map.of());
+        LocalData data = LocalData.of(nuclei, RunFolder.create(runs, "run"), Plane.NONE);
+        RunSettings small = SYNC.with(Map.of("generator.width", 2, "discriminator.width", 2, "segmentation.width", 2));
+
+        RunSettings run = plan(1e-6).settle(small, data, note -> {});
+
+        assertThat(run)
+                .isEqualTo(small.with(Map.of(
+                        "image.channels",
+                        List.of("R:percentile", "G:percentile", "B:percentile"),
+                        "image.sourceSize",
+                        128,
+                        "image.symmetry",
+                        "DIHEDRAL",
+                        "steps",
+                        1000,
+                        "segmentation.steps",
+                        200)));
+    }
+
+    @Test
+    void warnsIfTheBodyMasksMissMostOfTheImages(@TempDir Path runs) throws IOException {
+        var local = new LocalSettings(writeStripes(runs.resolve("mercy")), List.of(), true, Map.of());
+        LocalData data = LocalData.of(local, RunFolder.create(runs, "run"), Plane.NONE);
+        List<String> notes = new ArrayList<>();
+
+        new RunPlan(Set.of("image.body", "image.size", "steps", "segmentation.steps"), OptionalDouble.empty(), local)
+                .settle(SYNC.with("image.body", true), data, notes::add);
+
+        assertThat(notes).anyMatch(note -> note.contains("body masks of site mercy"));
+    }
+
+    /** Writes pictures of stripes that are as narrow as the strokes of letters. */
+    private static String writeStripes(Path site) throws IOException {
+        for (int i = 0; i < 5; i++) {
+            var picture = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_GRAY);
+            for (int p = i; p < 64 * 64; p += 8) {
+                picture.getRaster().setSample(p % 64, p / 64, 0, 255);
+            }
+            for (String kind : List.of("images", "labels")) {
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(i + ".png");
+                ImageIO.write(picture, "png", file.toFile());
+            }
+        }
+        return site.toString();
+    }
+
+    private static boolean augments(RunPlan plan, int images) {
+        return plan.withAugmentation(ASYNC.with("steps", 800), 3, images)
+                .discriminator()
+                .augmented();
+    }
+
+    private static RunPlan plan(double hours, String... given) {
+        return new RunPlan(Set.of(given), OptionalDouble.of(hours), PLAIN);
+    }
+
+    private static String chosen(RunPlan plan, RunSettings asked, int shorterSide) {
+        RunSettings run = plan.withSchedule(asked, shorterSide, TWO_CORES);
+        return run.image().size() + ", " + run.steps();
+    }
+}

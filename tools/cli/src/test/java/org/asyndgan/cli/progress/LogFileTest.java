@@ -1,0 +1,45 @@
+package org.asyndgan.cli.progress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LogFileTest {
+
+    @Test
+    void aChildProcessFindsItsLogConfigurationAndFile() throws IOException {
+        assertThat(configuration(LogFile.ofChild().get(0))).contains("<configuration");
+
+        var inForeground = LogFile.ofChild(Path.of("runs", "first", "logs", "replay.log"));
+        String[] file = inForeground.get(1).substring("-D".length()).split("=", 2);
+        assertThat(configuration(inForeground.get(0))).contains("<defaultValue>${" + file[0] + ":-");
+        assertThat(file[1])
+                .isEqualTo(Path.of("runs", "first", "logs", "replay.log").toString());
+    }
+
+    @Test
+    void aWorkersLogAndItsNewFolderAreOwnerOnly(@TempDir Path folder) throws IOException {
+        Path log = folder.resolve("state/site.log");
+
+        LogFile.createPrivate(log);
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log)))
+                .isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log.getParent())))
+                .isEqualTo("rwx------");
+    }
+
+    private static String configuration(String argument) throws IOException {
+        String resource = argument.substring("-Dlogback.configurationFile=".length());
+        try (InputStream in = LogFileTest.class.getClassLoader().getResourceAsStream(resource)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

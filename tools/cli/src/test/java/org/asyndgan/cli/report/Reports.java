@@ -1,0 +1,73 @@
+package org.asyndgan.cli.report;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.asyndgan.protocol.SiteShare;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
+import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
+import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+
+/** Made-up reports of three sites. */
+final class Reports {
+
+    static final UNetScore OURS = uNet("asyndgan", 0.842);
+    static final UNetScore POOLED = uNet("real-all", 0.880);
+    static final UNetScore MERCY = uNet("real-mercy", 0.811);
+    static final UNetScore OTHER = uNet("real-st-mary", 0.705);
+
+    private Reports() {}
+
+    static UNetScore uNet(String name, double dice) {
+        List<PatientScore> five = patients(dice, dice, dice, dice, dice);
+        return UNetScore.of(name, 96, Map.of("mercy", five, "st-mary", five));
+    }
+
+    static List<PatientScore> patients(double... dice) {
+        return Arrays.stream(dice)
+                .mapToLong(one -> Math.round(1000 * one))
+                .mapToObj(hits -> new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000))
+                .map(pixels -> new PatientScore.Result(pixels, 6.25, new ObjectMetrics(0.8, 0.7)))
+                .map(result -> new PatientScore(Map.of("255", result), 1))
+                .toList();
+    }
+
+    static SegmentationScore score(double dice, Map<String, SegmentationScore> classes) {
+        return new SegmentationScore(24, dice, 0.861, 0.978, 6.25, 0.83, 0.8, 0.7, classes);
+    }
+
+    static RunReport of(UNetScore... scores) {
+        return of(List.of(), scores);
+    }
+
+    static RunReport of(List<String> warnings, UNetScore... scores) {
+        var gan = new RunReport.GanSummary(
+                400,
+                Map.of("parameters", 1_960_257, "stepsPerSecond", 3.14),
+                "The copy check ran at 1 of 1 site and raised no alarm.",
+                warnings,
+                Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
+                Map.of("mercy", Map.of()));
+        return new RunReport(
+                "demo",
+                7,
+                List.of(new RunReport.SiteTraffic(
+                        "mercy",
+                        40,
+                        401,
+                        400,
+                        3_355_443,
+                        25_690_112,
+                        "",
+                        Optional.of(new SiteShare(0.5, 0.25, 0.25, 0.5)))),
+                List.of(scores),
+                321.4,
+                Map.of("mode", "async <default>"),
+                Optional.of(new ImageArtifacts(0.04, 0.02, 0.9)),
+                Optional.of(gan));
+    }
+}

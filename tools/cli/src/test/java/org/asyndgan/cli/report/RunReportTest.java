@@ -1,0 +1,108 @@
+package org.asyndgan.cli.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.asyndgan.cli.report.Reports.MERCY;
+import static org.asyndgan.cli.report.Reports.OTHER;
+import static org.asyndgan.cli.report.Reports.OURS;
+import static org.asyndgan.cli.report.Reports.POOLED;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunReportTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void writesJsonWithEveryPromisedField() throws IOException {
+        write(Reports.of(OURS, POOLED, MERCY, OTHER));
+
+        JsonNode json =
+                new ObjectMapper().readTree(folder.resolve("report.json").toFile());
+        assertThat(json.get("run").asText()).isEqualTo("demo");
+        assertThat(json.get("seed").asLong()).isEqualTo(7);
+        assertThat(json.at("/training/steps").asLong()).isEqualTo(400);
+        assertThat(json.get("wallSeconds").asDouble()).isEqualTo(321.4);
+        assertThat(json.at("/training/generator/parameters").asLong()).isEqualTo(1_960_257);
+        assertThat(json.at("/training/generator/stepsPerSecond").asDouble()).isEqualTo(3.14);
+        assertThat(json.at("/sites/0").fieldNames())
+                .toIterable()
+                .containsExactly("name", "images", "batches", "gradients", "bytesIn", "bytesOut", "share");
+        assertThat(json.at("/scores/0").fieldNames()).toIterable().containsExactly("name", "samples", "score", "sites");
+        assertThat(json.at("/scores/0/score").fieldNames())
+                .toIterable()
+                .contains("patients", "dice", "sensitivity", "specificity", "hd95", "classes");
+        assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isCloseTo(0.842, within(1e-12));
+        assertThat(json.at("/utility/sites/0/ownPatients/syntheticMinusOwn/low").asDouble())
+                .isCloseTo(0.031, within(1e-9));
+        assertThat(folder.resolve("utility.csv")).content().contains("mercy,own,5,own,0.8110");
+        assertThat(json.get("scores"))
+                .extracting(uNet -> uNet.get("name").asText())
+                .containsExactly("asyndgan", "real-all", "real-mercy", "real-st-mary");
+    }
+
+    /** The page's existence marks the run as finished. */
+    @Test
+    void leavesNoPageIfWritingFails() throws IOException {
+        Files.createDirectories(folder.resolve("report.html.new/in-the-way"));
+
+        assertThatThrownBy(() -> write(Reports.of(OURS, POOLED, MERCY, OTHER)))
+                .isInstanceOf(CodedException.class)
+                .hasMessageStartingWith("The folder " + folder + " cannot be written: ")
+                .hasMessageEndingWith(". Free space or fix its permissions, then start again. (ADG-703)");
+        assertThat(folder.resolve("report.html")).doesNotExist();
+    }
+
+    @Test
+    void writesASelfContainedPage() throws IOException {
+        Path page = write(Reports.of(OURS, POOLED, MERCY, OTHER));
+
+        String html = Files.readString(page);
+        assertThat(html.replace("http://www.w3.org/", ""))
+                .doesNotContain("http://", "https://", "<script", "@import", "{{");
+        assertThat(html)
+                .contains(
+                        "<svg",
+                        "<p>pictures</p>",
+                        "async &lt;default&gt;",
+                        "0.842",
+                        "Dice on own patients",
+                        "stay at the sites");
+    }
+
+    @Test
+    void showsEachClassIfThereAreSeveral() throws IOException {
+        SegmentationScore none = new SegmentationScore(
+                0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Map.of());
+        UNetScore uNet = new UNetScore(
+                "asyndgan",
+                96,
+                Reports.score(0.5, Map.of("64", Reports.score(0.613, Map.of()), "255", none)),
+                Map.of(),
+                Map.of());
+
+        String html = Files.readString(write(Reports.of(uNet)));
+        assertThat(html).contains("Dice of 64", "<td>0.613</td>", "<td>-</td>", "no test image");
+
+        html = Files.readString(write(Reports.of(OURS)));
+        assertThat(html).doesNotContain("<th>Dice of ");
+    }
+
+    private Path write(RunReport report) {
+        report.writeTo(new RunFolder(folder), "<p>pictures</p>");
+        return folder.resolve("report.html");
+    }
+}

@@ -1,0 +1,69 @@
+package org.asyndgan.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.protocol.Participation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UnattendedSiteTest {
+
+    @TempDir
+    Path state;
+
+    @Test
+    void aSiteThatPausesItselfEndsTheRunUntilTheAdviceIsFollowed() {
+        var site = new UnattendedSite(state, "mercy");
+        append(AuditEvent.PAUSED, Participation.LOG_CONTRADICTED.reason());
+
+        assertThatThrownBy(() -> site.requireAvailable(false))
+                .hasMessageContainingAll("ADG-451", "runs resume --state '" + state + "' --name mercy", "ADG-714");
+
+        execute("runs", "resume", "--state", state.toString(), "--name", "mercy");
+        site.requireAvailable(false);
+    }
+
+    @Test
+    void aSiteMayExitOnlyWhenItsBudgetIsSpentOrTheRunIsClosed() {
+        var site = new UnattendedSite(state, "mercy");
+        append(AuditEvent.SEEN, "");
+        append(AuditEvent.STATE, Participation.BUDGET_SPENT.toString());
+        site.requireAvailable(true);
+
+        append(AuditEvent.STATE, Participation.JOINED.toString());
+        site.requireAvailable(false);
+        assertThatThrownBy(() -> site.requireAvailable(true)).hasMessageContainingAll("--resume", "ADG-714");
+
+        append(AuditEvent.CLOSED, "");
+        site.requireAvailable(true);
+    }
+
+    @Test
+    void aPersonsPauseNeitherEndsTheRunNorHidesACopyAlarm() {
+        append(AuditEvent.PAUSED, Participation.COPY_ALARM.reason());
+        execute("runs", "pause", "--state", state.toString());
+
+        new UnattendedSite(state, "mercy").requireAvailable(false);
+        assertThat(execute("runs", "--state", state.toString())).contains("ADG-450");
+    }
+
+    private void append(AuditEvent type, String text) {
+        new AuditLog(state, "mercy")
+                .append(AuditEntry.of(type, AuditEntry.WORKER, text).about("pilot", "hash"));
+    }
+
+    private static String execute(String... arguments) {
+        var out = new StringWriter();
+        assertThat(Asyndgan.commandLine(arguments).setOut(new PrintWriter(out)).execute(arguments))
+                .isZero();
+        return out.toString();
+    }
+}

@@ -1,0 +1,42 @@
+package org.asyndgan.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.cli.plan.ComputeThreads;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerCommandsTest {
+
+    @Test
+    void onlyTheGeneratorGetsTheRunFileAndEachWorkerItsOwnSettings(@TempDir Path runs) {
+        RunFolder folder = RunFolder.create(runs, "first");
+        folder.keep(
+                RunSettings.DEFAULT.with("name", "first"),
+                new LocalSettings("../../samples/nuclei", List.of(), true, Map.of(LocalSettings.EPSILON, "8")));
+        ComputeThreads.settle(folder, 0, 16, 4, note -> {});
+        Map<String, List<String>> commands;
+        try (LocalStack stack = LocalStack.prepare(folder.path())) {
+            commands = new WorkerCommands(stack, folder).byRole(LocalData.of(folder));
+        }
+
+        String runFile = "--run-file=" + folder.settings();
+        String epsilon = "--set=" + LocalSettings.EPSILON + "=8";
+        assertThat(commands.get("generator")).contains(runFile).doesNotContain(epsilon);
+        assertThat(commands.get("segmenter")).doesNotContain(runFile, epsilon);
+        assertThat(commands.get("site-tissue"))
+                .contains(epsilon, "--privacy-ledger=" + runs.resolve("ledgers/tissue"))
+                .doesNotContain(runFile);
+        assertThat(commands.values()).allMatch(command -> command.contains("--threads=4"));
+        commands.values().forEach(command -> Asyndgan.commandLine().parseArgs(command.toArray(String[]::new)));
+    }
+}

@@ -1,0 +1,83 @@
+package org.asyndgan.lab.bench;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.asyndgan.cli.DemoCommand;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * Measures gradients folded per second, for the same training in one process and in separate processes over Kafka.
+ *
+ * <p>Every process computes on one thread. In sync mode with one site only one of them computes at a time, so the two
+ * are comparable on any machine.
+ */
+@State(Scope.Benchmark)
+@BenchmarkMode(Mode.Throughput)
+@OutputTimeUnit(TimeUnit.SECONDS)
+@Warmup(iterations = 3, time = 10)
+@Measurement(iterations = 4, time = 8)
+@Fork(1)
+public class PipelineBenchmark {
+
+    private static final int SIDE = 64;
+    private static final int CASES = 20;
+
+    @Param
+    public Networks networks;
+
+    @Param({"1", "4"})
+    public int sites;
+
+    /** Sizes of networks and batches. */
+    public enum Networks {
+        /** The networks and batch size of {@code asyndgan demo}, on greyscale images. */
+        DEMO,
+
+        /** The sizes of {@link Setting#A}. */
+        A
+    }
+
+    @Benchmark
+    public void oneProcess(OneProcess training) {
+        training.fold();
+    }
+
+    @Benchmark
+    public void kafka(ThroughKafka training) {
+        training.fold();
+    }
+
+    /** Returns the settings of a run that lasts longer than any measurement. */
+    RunSettings run(FoldMode mode) {
+        RunSettings demo = DemoCommand.DEFAULTS
+                .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000))
+                .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"));
+        if (networks == Networks.DEMO) {
+            return demo;
+        }
+        return demo.with(Map.of("batchSize", 8, "learningRate", 0.0002, "discriminator.learningRate", 0.0002))
+                .with(Map.of("generator.width", 32, "generator.blocks", 6))
+                .with(Map.of("generator.dropout", 0.5, "generator.kind", "transposed", "generator.siteCode", 0))
+                .with(Map.of("discriminator.kind", "patch", "discriminator.width", 32, "discriminator.layers", 3));
+    }
+
+    /** Creates a folder of images for each site. */
+    void writeSites(Path folder) {
+        for (int site = 0; site < sites; site++) {
+            Squares.write(folder.resolve("site-" + site), SIDE, CASES, new SplittableRandom(site));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package org.asyndgan.lab.bench;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.localstack.ClassArchive;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * A run that finishes in seconds, using two sites with generated test images and the smallest networks.
+ *
+ * @param root folder for images and runs
+ * @param properties worker properties, keyed by full name, such as {@code asyndgan.engine.backend}
+ */
+record TinyRun(Path root, RunSettings settings, Map<String, String> properties) {
+
+    /** JVM options for fast start-up, which dominates these workers' CPU time. */
+    static final List<String> JAVA = List.of("-Xmx256m", "-Xms128m", "-XX:TieredStopAtLevel=1");
+
+    static final List<String> SITES = List.of("east", "west");
+    static final long SEGMENTATION_STEPS = 300;
+
+    static TinyRun of(Path root, String name, FoldMode mode, long steps, Map<String, String> properties) {
+        RunSettings settings = RunSettings.DEFAULT
+                .with(Map.of("name", name, "mode", mode, "steps", steps, "batchSize", 2, "image.size", 16))
+                .with(Map.of("generator.width", 4, "generator.blocks", 1, "generator.dropout", 0.5))
+                .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
+                .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))
+                .with(Map.of("segmentation.width", 4, "segmentation.depth", 2));
+        return new TinyRun(root, settings, properties);
+    }
+
+    TinyRun with(String path, Object value) {
+        return new TinyRun(root, settings.with(path, value), properties);
+    }
+
+    Path runs() {
+        return root.resolve("runs");
+    }
+
+    /** Returns the run's folder, which exists once {@link #workers} has created it. */
+    RunFolder folder() {
+        return RunFolder.existing(runs(), settings.name());
+    }
+
+    /** Writes the images and opens the run. No worker is started yet. */
+    ManagedWorkers workers(LocalStack stack) {
+        Path images = root.resolve("images");
+        for (int i = 0; i < SITES.size(); i++) {
+            Squares.write(images.resolve(SITES.get(i)), 32, 10 * (i + 1), new SplittableRandom(i));
+        }
+        ClassArchive.ofWorkers().make(); // these workers are restarted many times
+        return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
+    }
+}

@@ -1,0 +1,49 @@
+package org.asyndgan.lab.bench;
+
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.generator.algorithm.RunAudit;
+
+/**
+ * The outcome of a {@link Trial}.
+ *
+ * @param kills number of kills of a running process, by kind
+ * @param missed kills whose target had already exited
+ * @param recoveries completed restarts of the generator and the sites
+ * @param replayed records replayed during those restarts
+ * @param isReplayEqual true if a replay of the journal gave the recorded weights at every step
+ * @param network checksum of the segmentation network's weights
+ */
+record TrialResult(
+        Map<String, Integer> kills,
+        int missed,
+        long recoveries,
+        long replayed,
+        RunAudit audit,
+        boolean isReplayEqual,
+        long network,
+        List<String> leaks) {
+
+    boolean hasPassed() {
+        return audit.finished()
+                && audit.lost() == 0
+                && audit.foldedTwice() == 0
+                && audit.answers() >= audit.folds()
+                && isReplayEqual
+                && missed == 0
+                && leaks.isEmpty();
+    }
+
+    String hashes() {
+        return String.format("generator %08x, segmentation network %08x", audit.checksum(), network);
+    }
+
+    @Override
+    public String toString() {
+        return audit.steps() + " steps, kills " + kills + ", missed " + missed + ", recoveries " + recoveries
+                + " that replayed " + replayed + " records, folds " + audit.folds() + ", dropped " + audit.refused()
+                + ", duplicates " + audit.duplicates() + ", folded twice " + audit.foldedTwice() + ", lost "
+                + audit.lost()
+                + ", leaks " + leaks + ", replay " + (isReplayEqual ? "equal" : "NOT EQUAL") + ", " + hashes();
+    }
+}

@@ -1,0 +1,227 @@
+package org.asyndgan.lab.experiment;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.cli.LabelOptions;
+import org.asyndgan.cli.MainOptions;
+import org.asyndgan.cli.RunFlags;
+import org.asyndgan.cli.WarningOption;
+import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.RunForecast;
+import org.asyndgan.cli.plan.StepTimes;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
+import org.asyndgan.imaging.dataset.CrossValidation;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LesionSizeSplit;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.inspect.ProfileChecks;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.ScoreTable;
+import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.segmentation.evaluation.TrainingSet;
+import org.asyndgan.segmentation.evaluation.Utility;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code asyndgan experiment}: runs the paper's comparison on a folder of real images. */
+@Command(
+        name = "experiment",
+        description = {
+            "Trains the same U-Net on real images, synthetic images and both, and evaluates each on held-out real"
+                    + " images.",
+            "Runs in one process, without Kafka. Finished GANs and U-Nets are cached in --out, so you can rerun with"
+                    + " more training sets or seeds. Interrupted training restarts from the beginning."
+        },
+        footer = {
+            "  ./asyndgan experiment --data /data/brats --out runs/brats --sites-by-lesion-size 10 --seeds 3",
+            "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 --seeds 3 \\",
+            "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
+        })
+@MainOptions({"--data", "--out", "--train-on", "--seeds", "--folds", "--tuning", "--steps"})
+public final class ExperimentCommand implements Runnable {
+
+    private static final String AUGMENTED = "discriminator.augmented";
+    private static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000));
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
+    private Path data;
+
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output folder for the results.")
+    private Path out;
+
+    @Option(
+            names = "--train-on",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), painted (no GAN),"
+                    + " syn-all (one GAN with one style for the pooled images),"
+                    + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
+    private List<String> trainOn = List.of("all");
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Number of seeds, starting at --seed (${DEFAULT-VALUE}).")
+    private int seeds = 1;
+
+    @Option(
+            names = "--folds",
+            paramLabel = "K",
+            description = "Cross-validates over all training and test patients, stratified by site.")
+    private Optional<Integer> folds = Optional.empty();
+
+    @Option(
+            names = "--sites",
+            paramLabel = "SITE",
+            split = ",",
+            description = "Sites to train on (default: all with training data).")
+    private List<String> sites = List.of();
+
+    @Option(
+            names = "--sites-by-lesion-size",
+            paramLabel = "N",
+            description = "Regroups the training patients into N equal sites by lesion size, as in the paper.")
+    private Optional<Integer> sizeGroups = Optional.empty();
+
+    @Option(names = "--tuning", description = "Evaluates on a fifth of the training patients, not on the test set.")
+    private boolean tuning;
+
+    @Option(names = "--target", paramLabel = "N", split = ",", description = "Labels to score; default: all but 0.")
+    private List<Integer> target = List.of();
+
+    @Option(
+            names = "--min-object-size",
+            paramLabel = "N",
+            description = "Minimum object size in pixels for object Dice and AJI (0).")
+    private int minObjectSize;
+
+    @Option(
+            names = "--privacy-epsilon",
+            paramLabel = "E",
+            description = "Differential privacy budget of AsynDGAN's discriminators; per patient if the manifest lists"
+                    + " patients.")
+    private Optional<Double> epsilon = Optional.empty();
+
+    @Option(names = "--threads", paramLabel = "N", description = "Number of compute threads; affects results (1).")
+    private int threads = 1;
+
+    @Mixin
+    private final WarningOption warnings = new WarningOption();
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "quorum", "deadline", "maxStaleness")
+            .showing(DEFAULTS.steps() + "; async: " + RunSettings.DEFAULT.steps(), "steps")
+            .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
+            .showing("true if each image is seen at least 40 times", AUGMENTED);
+
+    @Override
+    public void run() {
+        // Overrides the run file: the GANs are comparable only if a sync step uses a gradient from every site.
+        RunSettings given = flags.settings().with("quorum", 0);
+        if (given.mode() == FoldMode.ASYNC && !flags.isGiven("steps")) {
+            given = given.with("steps", RunSettings.DEFAULT.steps());
+        }
+        List<Long> allSeeds = Experiment.seeds(given, seeds);
+        LogFile.at(out.resolve("experiment.log"));
+        Engine.useThreads(threads);
+        try (Screen screen = Screen.open()) {
+            screen.stage("Reading the images in " + data);
+            List<ExperimentSettings> splits = settings(given, screen);
+            ExperimentSettings settings = splits.get(0);
+            List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
+            ResultFolder folder = new ResultFolder(out);
+            Experiment experiment = new Experiment(splits, allSeeds, folder);
+            Map<String, String> described = experiment.describe();
+            described.put("label-map", labels.mapping().texts().toString());
+            described.put("tuning", Boolean.toString(tuning));
+            folder.requireSettings(described);
+            screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
+            splits.forEach(split -> Comparison.requireMemory(split, sets));
+            screen.note(forecast(settings));
+            ScoreTable scores = experiment.run(sets, screen);
+            screen.stage("Done: " + out.resolve("report.html"));
+            print(scores, experiment.traffic(), screen);
+        }
+    }
+
+    private static void print(ScoreTable scores, TextTable traffic, Screen screen) {
+        List<String> parts = new ArrayList<>(List.of(scores.table().markdown()));
+        if (scores.scores().get(0).score().classes().size() > 1) {
+            parts.add(scores.byClass().markdown());
+            scores.ofForeground().ifPresent(table -> parts.add(table.markdown()));
+        }
+        parts.add(scores.claims().markdown());
+        if (!traffic.rows().isEmpty()) {
+            parts.add(traffic.markdown() + "\n" + Experiment.TRAFFIC_NOTE + "\n");
+        }
+        Utility utility = Utility.of(scores.scores());
+        parts.add(utility.markdown());
+        parts.add(utility.verdict());
+        String.join("\n", parts).lines().forEach(screen::note);
+    }
+
+    /** Derives labels, channels and discriminator augmentation from the data, unless the user set them. */
+    private List<ExperimentSettings> settings(RunSettings given, Screen screen) {
+        DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
+        DatasetFolder files = tuning ? all.forTuning() : all;
+        DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
+        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), epsilon.isPresent());
+        screen.note(DataSettings.describe(run, summary.profile()));
+        ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
+        screen.show(Inspection.of(files, summary), warnings.accepted());
+        NameCheck.unusedChannels(files, run.dataset()).forEach(screen::note);
+        List<ExperimentSettings> splits = new ArrayList<>();
+        if (folds.isEmpty()) {
+            splits.add(ofSplit(run, files, summary));
+        } else {
+            for (DatasetFolder fold : CrossValidation.folds(files, folds.get())) {
+                DatasetSummary ofFold = DatasetSummary.of(fold, run.image().plane());
+                // A new split can separate duplicates, or a patient whom two sites share.
+                Inspection.of(fold, ofFold).requireAccepted(warnings.accepted());
+                splits.add(ofSplit(run, fold, ofFold));
+            }
+        }
+        if (!flags.isGiven(AUGMENTED)) {
+            ExperimentSettings first = splits.get(0);
+            double timesSeen = (double) run.steps() * first.imagesPerStep() / first.realSamples();
+            boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
+            splits.replaceAll(split -> split.with(run.with(AUGMENTED, helps)));
+        }
+        return splits;
+    }
+
+    private ExperimentSettings ofSplit(RunSettings run, DatasetFolder files, DatasetSummary summary) {
+        if (sizeGroups.isEmpty()) {
+            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
+        }
+        files.sites().forEach(Comparison::requireDisjointPatients);
+        DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
+        DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
+        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon);
+    }
+
+    private static String forecast(ExperimentSettings settings) {
+        RunSettings run = settings.run();
+        RunForecast forecast =
+                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1, 1, settings.realSamples());
+        return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
+                + " per GAN and " + RunForecast.time(forecast.uNet(run))
+                + " per U-Net, for each seed and fold; fedavg trains one U-Net per site";
+    }
+}

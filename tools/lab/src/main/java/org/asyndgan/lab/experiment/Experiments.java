@@ -1,0 +1,20 @@
+package org.asyndgan.lab.experiment;
+
+import org.asyndgan.cli.Asyndgan;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** The entry point of {@code asyndgan experiment} and {@code asyndgan gaussians}. */
+@Command(
+        name = "asyndgan",
+        subcommands = {ExperimentCommand.class, GaussiansCommand.class})
+public final class Experiments {
+
+    public static void main(String[] arguments) {
+        Asyndgan.exitAfter(Experiments::commandLine, arguments);
+    }
+
+    public static CommandLine commandLine() {
+        return Asyndgan.complete(new CommandLine(new Experiments()));
+    }
+}

@@ -1,0 +1,148 @@
+package org.asyndgan.lab.experiment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.cli.run.InProcessRun;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.generator.algorithm.image.References;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.ExchangedBytes;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.segmentation.evaluation.ExperimentObserver;
+import org.asyndgan.segmentation.evaluation.LineChart.Curve;
+import org.asyndgan.segmentation.evaluation.TextTable;
+
+/**
+ * Trains a GAN in one process, with the same generator and discriminator code as a run over Kafka.
+ *
+ * <p>With one site it is an ordinary conditional GAN. Deterministic. Not thread-safe.
+ */
+public final class InProcessTraining implements AutoCloseable {
+
+    private final RunSettings run;
+    private final Network generator;
+    private final List<LocalSite> sites;
+    private final Map<SiteId, CopyCheck> copyChecks;
+    private final InProcessRun loops;
+    private final List<Double> generatorLosses = new ArrayList<>();
+    private final List<Double> discriminatorLosses = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** Creates an instance that trains the run's networks, without differential privacy. */
+    public InProcessTraining(RunSettings run, List<SiteDataset> data) {
+        this(run, References.NONE, data);
+    }
+
+    public InProcessTraining(RunSettings run, References references, List<SiteDataset> data) {
+        this(
+                run,
+                references,
+                CentralGenerator.network(run),
+                data.stream().map(site -> LocalSite.of(run, site)).toList(),
+                Map.of());
+    }
+
+    /** Takes ownership of the generator and the sites, which are closed with this object. */
+    public InProcessTraining(
+            RunSettings run,
+            References references,
+            Network generator,
+            List<LocalSite> sites,
+            Map<SiteId, CopyCheck> copyChecks) {
+        this.run = run;
+        this.generator = generator;
+        this.sites = sites;
+        this.copyChecks = copyChecks;
+        List<SiteDiscriminator> discriminators =
+                sites.stream().map(LocalSite::discriminator).toList();
+        this.loops = new InProcessRun(
+                CentralGenerator.of(run, generator, Optional.empty(), references),
+                discriminators,
+                copyChecks,
+                new Recorder());
+    }
+
+    public void runTo(long step) {
+        loops.runTo(step);
+    }
+
+    /** Trains to the last step and returns the synthetic data set, quantised to 8 bits. */
+    public List<TrainingSample> finish(ExperimentObserver observer) {
+        for (int step = 1; step <= run.steps(); step++) {
+            runTo(step);
+            observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
+        }
+        List<SyntheticSample> samples = loops.publishSamples();
+        warnings.forEach(observer::note);
+        return samples.stream()
+                .map(sample -> sample.toTrainingSample().inEightBits())
+                .toList();
+    }
+
+    /** Returns one line per site that has a copy check. It plants test copies, so call it once, after training. */
+    List<String> copyCheckResults() {
+        return sites.stream()
+                .map(LocalSite::masks)
+                .filter(masks -> copyChecks.containsKey(masks.site()))
+                .map(masks -> copyCheckResult(copyChecks.get(masks.site()), masks))
+                .toList();
+    }
+
+    private static String copyCheckResult(CopyCheck check, SharedMasks masks) {
+        CopyCheck.Summary summary = check.summary();
+        return "copy check at " + masks.site() + " (" + masks.images() + " real images): " + summary.images()
+                + " images checked, " + summary.alarms()
+                + " alarms, highest correlation " + TextTable.decimal(summary.closest(), 2) + " at a threshold of "
+                + TextTable.decimal(summary.threshold(), 2) + "; " + PlantedCopies.found(check, masks) + " of "
+                + PlantedCopies.COUNT + " planted copies found";
+    }
+
+    Map<String, ExchangedBytes> exchanged() {
+        return loops.exchanged();
+    }
+
+    /** The loss curves, averaged over sites. The discriminator curve is empty under differential privacy. */
+    List<Curve> losses() {
+        return List.of(
+                Curve.bySteps("generator", generatorLosses), Curve.bySteps("discriminators", discriminatorLosses));
+    }
+
+    @Override
+    public void close() {
+        generator.close();
+        sites.forEach(LocalSite::close);
+    }
+
+    private final class Recorder implements GeneratorObserver {
+
+        @Override
+        public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator central) {
+            reports.values().stream()
+                    .mapToDouble(SiteReport::adversarialLoss)
+                    .average()
+                    .ifPresent(generatorLosses::add);
+            reports.values().stream()
+                    .flatMapToDouble(report -> report.discriminatorLoss().stream())
+                    .average()
+                    .ifPresent(discriminatorLosses::add);
+        }
+
+        @Override
+        public void masksDiffer(String warning) {
+            warnings.add(warning);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package org.asyndgan.lab.experiment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
+import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.image.References;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.KernelDistance;
+import org.asyndgan.imaging.metric.RandomFeatures;
+import org.asyndgan.protocol.ExchangedBytes;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.evaluation.ExperimentObserver;
+import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.LineChart.Curve;
+import org.asyndgan.segmentation.evaluation.Picture;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.segmentation.evaluation.TrainingSet;
+
+/** Trains the GANs, or paints the masks, of one seed and fold. Finished data sets are cached in the folder. */
+final class SyntheticSources {
+
+    private static final int PICTURES = 6;
+    private static final int MAX_COMPARED = 1000;
+    private static final int PRIVACY_BATCH = 8;
+    private static final double PRIVACY_DELTA = 1e-5;
+
+    private final ExperimentSettings settings;
+    private final RunSettings run;
+    private final ResultFolder folder;
+    private final SegmentationData real;
+
+    SyntheticSources(ExperimentSettings settings, ResultFolder folder, SegmentationData real) {
+        this.settings = settings;
+        this.run = settings.run();
+        this.folder = folder;
+        this.real = real;
+    }
+
+    /** Returns the samples of a {@linkplain TrainingSet#synthetic source}; {@code trial} names the seed and fold. */
+    List<TrainingSample> synthetic(String source, String trial, ExperimentObserver observer) {
+        String file = "pairs/" + source + "-seed" + run.seed() + ".json";
+        StoredCase[] stored = folder.computeIfAbsent(
+                file,
+                StoredCase[].class,
+                () -> source.equals(TrainingSet.PAINTED) ? paint(trial, observer) : trainGan(source, trial, observer));
+        return new LazyList<>(stored.length, i -> stored[i].decode(run));
+    }
+
+    private StoredCase[] paint(String trial, ExperimentObserver observer) {
+        observer.stage(trial + ": painting masks");
+        // A site with differential privacy withholds its body masks from the GAN, so the painter has none either.
+        List<SiteDataset> sites = settings.siteFolders().stream()
+                .map(this::load)
+                .map(site -> settings.epsilon().isPresent() ? site.withoutBody() : site)
+                .toList();
+        return store(
+                TrainingSet.PAINTED, PaintedDataset.of(run, References.NONE, sites), List.of(), Map.of(), observer);
+    }
+
+    private StoredCase[] trainGan(String gan, String trial, ExperimentObserver observer) {
+        observer.stage(trial + ": GAN " + gan);
+        try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
+            List<TrainingSample> samples = training.finish(observer);
+            training.copyCheckResults().forEach(observer::note);
+            return store(gan, samples, training.losses(), training.exchanged(), observer);
+        }
+    }
+
+    private StoredCase[] store(
+            String source,
+            List<TrainingSample> samples,
+            List<Curve> losses,
+            Map<String, ExchangedBytes> exchanged,
+            ExperimentObserver observer) {
+        StoredCase[] stored = samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
+        List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
+        GanResult result = new GanResult(
+                losses,
+                KernelDistance.of(features(real.training()), features(samples)),
+                Picture.masksOf(shown),
+                Picture.imagesOf(shown, run.isRgb(), "synthetic"),
+                exchanged,
+                Stream.of(stored)
+                        .mapToLong(one -> (long) one.image.length + one.labels.length)
+                        .sum());
+        folder.writeJson(GanResult.file(source, run.seed()), result);
+        observer.note(source + ": kernel distance " + TextTable.decimal(result.distance(), 4));
+        return stored;
+    }
+
+    /** The kernel distance takes quadratic time, so it is computed on a subset. */
+    private static List<double[]> features(List<TrainingSample> samples) {
+        return TrainingSample.features(EvenlySpaced.of(samples, MAX_COMPARED));
+    }
+
+    /** Creates the pooled GAN, whose discriminator sees as many images per step as all AsynDGAN sites combined. */
+    private InProcessTraining pooledGan() {
+        List<SiteDataset> sites =
+                settings.siteFolders().stream().map(this::load).toList();
+        RunSettings pooled = run.with("batchSize", settings.imagesPerStep());
+        return new InProcessTraining(pooled, References.NONE, List.of(SiteDataset.pooled("all", sites)));
+    }
+
+    private InProcessTraining asyndgan() {
+        List<SiteDataset> images =
+                settings.siteFolders().stream().map(this::load).toList();
+        List<LocalSite> sites = images.stream().map(this::open).toList();
+        CopyCheck.Mode mode = settings.epsilon().isEmpty() ? CopyCheck.Mode.REPORT : CopyCheck.Mode.OFF;
+        Map<SiteId, CopyCheck> copyChecks = new TreeMap<>();
+        for (int i = 0; i < sites.size(); i++) {
+            SharedMasks masks = sites.get(i).masks();
+            CopyCheck.of(mode, run, masks, images.get(i).patients())
+                    .ifPresent(check -> copyChecks.put(masks.site(), check));
+        }
+        return new InProcessTraining(run, References.NONE, CentralGenerator.network(run), sites, copyChecks);
+    }
+
+    private LocalSite open(SiteDataset images) {
+        byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(images.site()));
+        List<String> patients = images.patients();
+        Optional<PrivacyAccount> account = settings.epsilon()
+                .map(epsilon -> DpSgdSettings.plan(
+                        images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
+                .map(training -> PrivacyAccount.planned(training, secret));
+        return LocalSite.of(run, images, secret, account);
+    }
+
+    private SiteDataset load(SiteFolder site) {
+        return SiteDataset.load(site, run.classTable(), run.dataset());
+    }
+
+    /**
+     * The result of one GAN or the painter, with {@linkplain Picture pictures} of some masks and images.
+     *
+     * @param distance the kernel distance to the real training samples, computed on {@link RandomFeatures}
+     */
+    record GanResult(
+            List<Curve> losses,
+            double distance,
+            List<String> masks,
+            List<String> images,
+            Map<String, ExchangedBytes> exchanged,
+            long datasetBytes) {
+
+        static String file(String gan, long seed) {
+            return "gans/" + gan + "-seed" + seed + ".json";
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // Jackson writes byte arrays as Base64; never compared
+    record StoredCase(byte[] image, byte[] labels) {
+
+        static StoredCase of(TrainingSample sample) {
+            return new StoredCase(
+                    EightBit.encode(sample.image()), sample.labels().toArray());
+        }
+
+        TrainingSample decode(RunSettings run) {
+            int side = run.image().size();
+            return new TrainingSample(
+                    EightBit.decode(image, run.channels(), side, side),
+                    LabelMap.adopt(side, side, run.image().labels().size(), labels));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.asyndgan.lab.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.run.Launcher;
+import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerProcess;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generator, two sites and the segmentation trainer as four processes against one broker. */
+@Tag("long")
+class FourProcessesIT {
+
+    private static final String EAST = "site-east";
+
+    private static final long STEPS = 80;
+
+    @TempDir
+    Path root;
+
+    @Test
+    void trainsStopsResumesPublishesAndScores() throws IOException {
+        TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS, Map.of()).with("segmentation.steps", 10);
+        try (LocalStack stack = LocalStack.open(root.resolve("stack"));
+                ManagedWorkers workers = run.workers(stack);
+                WorkerMonitor monitor = new WorkerMonitor(workers, run.folder())) {
+            RunFolder folder = run.folder();
+            workers.startAll();
+            monitor.untilStep(5);
+
+            // The sync run waits for this site, however long the checks take.
+            assertThat(workers.stop(EAST)).isZero();
+            servesHealthAndMetrics(workers, monitor);
+            refusesAGeneratorWithAnotherSeed(stack, folder, monitor);
+            workers.start(EAST);
+            monitor.untilStep(monitor.step() + 5);
+
+            assertThat(workers.stop(ManagedWorkers.GENERATOR))
+                    .as("exit code of a generator that was not fenced")
+                    .isZero();
+            assertThat(WorkerMonitor.snapshots(folder.stateOf(ManagedWorkers.GENERATOR)))
+                    .isNotEmpty();
+            assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
+                    .doesNotExist();
+            workers.start(ManagedWorkers.GENERATOR);
+            monitor.until("score", workers::isDone);
+
+            assertThat(monitor.step()).isEqualTo(STEPS);
+            assertThat(UNetScore.read(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
+                            .dice())
+                    .isBetween(0.0, 1.0);
+            for (String role : List.of(EAST, ManagedWorkers.GENERATOR)) {
+                assertThat(monitor.count(role, "replayed=0"))
+                        .as("SIGTERM saved all of " + role)
+                        .isEqualTo(2);
+            }
+            assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("network.safetensors"))
+                    .exists();
+        }
+    }
+
+    private void refusesAGeneratorWithAnotherSeed(LocalStack stack, RunFolder folder, WorkerMonitor monitor) {
+        WorkerProcess second = new Launcher(folder, TinyRun.JAVA)
+                .start(
+                        "second",
+                        List.of(
+                                "generator",
+                                "--run=four",
+                                "--seed=2",
+                                "--state=" + root.resolve("elsewhere"),
+                                "--brokers=" + stack.broker().bootstrapServers(),
+                                "--registry=" + stack.registry().url()));
+        monitor.until("end of the second generator", () -> !second.isAlive());
+
+        assertThatThrownBy(second::requireHealthy).hasMessageContainingAll("seed", "(ADG-505)");
+    }
+
+    private static void servesHealthAndMetrics(ManagedWorkers workers, WorkerMonitor monitor) {
+        for (String role : List.of(ManagedWorkers.GENERATOR, "site-west", ManagedWorkers.SEGMENTER)) {
+            monitor.until(
+                    "health of " + role,
+                    () -> workers.endpoint(role).isPresent()
+                            && !monitor.get(role, "/health").matches(".*(UNKNOWN|DOWN).*"));
+            assertThat(monitor.get(role, "/health"))
+                    .startsWith("200 ")
+                    .contains("\"broker\":{\"name\":\"asyndgan\",\"status\":\"UP\"")
+                    .contains("\"registry\":{\"name\":\"asyndgan\",\"status\":\"UP\"");
+        }
+        assertThat(monitor.get(ManagedWorkers.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
+        assertThat(monitor.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
+        monitor.until("the trainer's wait", () -> monitor.get(ManagedWorkers.SEGMENTER, "/health")
+                .contains("synthetic data set"));
+    }
+}

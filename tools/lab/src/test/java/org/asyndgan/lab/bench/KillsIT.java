@@ -1,0 +1,50 @@
+package org.asyndgan.lab.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.runtime.StopSignal;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A short, fixed version of {@code asyndgan soak} in sync mode. {@link TorchKillsIT} covers async mode. */
+@Tag("long")
+class KillsIT {
+
+    private static final long STEPS = 90;
+
+    /** Each SIGTERM leaves a snapshot, from which the SIGKILL after it recovers. */
+    private static final List<Kill> KILLS = List.of(
+            Kill.sigterm(ManagedWorkers.GENERATOR, 5),
+            Kill.sigterm("site-east", 5),
+            Kill.sigkill(ManagedWorkers.GENERATOR, 20),
+            Kill.sigkill("site-east", 30),
+            Kill.sigkill("site-west", 30),
+            Kill.sigterm(ManagedWorkers.SEGMENTER, STEPS + 1),
+            Kill.sigkill(ManagedWorkers.SEGMENTER, STEPS + 100));
+
+    @TempDir
+    Path root;
+
+    @Test
+    void everyGradientIsFoldedOnceAndTheWeightsMatchAnUninterruptedRun() throws IOException {
+        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS, Map.of());
+        try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
+            TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());
+            TrialResult quiet = Trial.run(stack, run.with("name", "quiet"), List.of(), new StopSignal());
+
+            assertThat(List.of(quiet, killed)).allMatch(TrialResult::hasPassed);
+            assertThat(killed.audit().folds()).isEqualTo(2 * STEPS);
+            assertThat(killed.recoveries()).isPositive();
+            assertThat(killed.replayed()).isPositive();
+            assertThat(killed.hashes()).isEqualTo(quiet.hashes());
+        }
+    }
+}

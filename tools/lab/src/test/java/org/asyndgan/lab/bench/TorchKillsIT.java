@@ -1,0 +1,45 @@
+package org.asyndgan.lab.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.runtime.StopSignal;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kills in async mode, of workers on libtorch, whose weights lie outside the JVM. */
+@Tag("long")
+class TorchKillsIT {
+
+    private static final long STEPS = 120;
+
+    /** With both sites down the run cannot end before one of them has recovered. */
+    private static final List<Kill> KILLS = List.of(
+            Kill.sigterm(ManagedWorkers.GENERATOR, 5),
+            Kill.sigkill(ManagedWorkers.GENERATOR, 25),
+            Kill.sigkill("site-east", 45),
+            Kill.sigkill("site-west", 45));
+
+    @TempDir
+    Path root;
+
+    @Test
+    void theRunEndsAndReplaysToTheSameWeights() throws IOException {
+        TinyRun run = TinyRun.of(root, "torch", FoldMode.ASYNC, STEPS, Map.of("asyndgan.engine.backend", "torch"))
+                .with("segmentation.steps", 20);
+        try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
+            TrialResult result = Trial.run(stack, run, KILLS, new StopSignal());
+
+            assertThat(result).matches(TrialResult::hasPassed);
+            assertThat(result.recoveries()).isGreaterThanOrEqualTo(2);
+            assertThat(result.audit().steps()).isEqualTo(STEPS);
+        }
+    }
+}

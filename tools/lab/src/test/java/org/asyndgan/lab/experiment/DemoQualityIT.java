@@ -1,0 +1,56 @@
+package org.asyndgan.lab.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.cli.DemoCommand;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Trains the demo's GAN and U-Net with the demo's settings, but without Kafka, copy checks and baselines. */
+@Tag("long")
+class DemoQualityIT {
+
+    /** The demo prints 0.75. Another processor rounds differently, which acts like another seed. */
+    private static final double MIN_DICE = 0.72;
+
+    @Test
+    void aUNetLearnsFromTheSyntheticImages(@TempDir Path runs) throws IOException {
+        Engine.useThreads(1);
+        RunFolder folder = RunFolder.create(runs, "demo");
+        RunSettings run = DemoCommand.settings(Path.of("../../samples/nuclei"), Map.of(), folder);
+        List<SiteFolder> sites = DatasetFolder.open(folder.data()).sites();
+        List<SiteDataset> images = sites.stream()
+                .map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
+                .toList();
+
+        try (var gan = new InProcessTraining(run, images);
+                var uNet = new SegmentationTraining(run, List.of())) {
+            uNet.learnFrom(gan.finish(new RecordingObserver()));
+            while (!uNet.isFinished()) {
+                uNet.step();
+            }
+            double dice =
+                    uNet.score(UNetScore.ASYNDGAN, new TestSet(run, sites, 0)).dice();
+
+            System.out.println("Dice of the demo: " + dice);
+            assertThat(dice).isGreaterThan(MIN_DICE);
+        } finally {
+            FolderTree.remove(folder.data()); // JUnit would log a warning for each link
+        }
+    }
+}

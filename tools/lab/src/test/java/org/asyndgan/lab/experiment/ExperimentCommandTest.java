@@ -1,0 +1,126 @@
+package org.asyndgan.lab.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExperimentCommandTest {
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeTwoSites() throws IOException {
+        for (String part : List.of("mercy/images", "mercy/labels", "north/images", "north/labels")) {
+            Path files = Files.createDirectories(folder.resolve("data/" + part));
+            for (int i = 0; i < 6; i++) {
+                var picture = new BufferedImage(32, 32, BufferedImage.TYPE_BYTE_GRAY);
+                int[] values = new int[32 * (16 + i)];
+                Arrays.fill(values, part.endsWith("labels") ? 255 : 100 + i);
+                picture.getRaster().setPixels(0, 0, 16 + i, 32, values);
+                ImageIO.write(picture, "png", files.resolve(i + ".png").toFile());
+            }
+        }
+    }
+
+    @Test
+    void hasThePublishedDefaultsAndRejectsResultsOfOtherSettingsOrFiles() throws Exception {
+        run(0, experiment("--segmentation-steps=1", "--steps=2"));
+
+        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,");
+        assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"SYNC\"");
+        // 4,000 steps show each of the few images more than 40 times.
+        assertThat(run(1, experiment()))
+                .contains(
+                        "different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
+                                + " and is now 1000, steps was 2 and is now 4000.");
+
+        Path labels = folder.resolve("data/north/labels");
+        Path swapped = Files.move(labels.resolve("0.png"), folder.resolve("swapped.png"));
+        Files.move(labels.resolve("1.png"), labels.resolve("0.png"));
+        Files.move(swapped, labels.resolve("1.png"));
+        assertThat(run(1, experiment("--segmentation-steps=1", "--steps=2")))
+                .contains("site north was", "ADG-623")
+                .doesNotContain("site mercy was");
+    }
+
+    @Test
+    void crossValidatesAnAsyncRunOnEveryPatientOnce() throws Exception {
+        run(0, experiment("--segmentation-steps=1", "--steps=4", "--mode=async", "--folds=2"));
+
+        assertThat(folder.resolve("out/utility.csv")).content().contains("mercy,own,6,both,", "mercy,others,6,both,");
+        // 3 + 3 images with 2 views give 4 · 12 synthetic samples, and mercy has 6 real ones.
+        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,54,");
+        assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"ASYNC\"");
+        assertThat(run(1, experiment("--mode=async", "--folds=3")))
+                .contains("folds was 2 and is now 3", "steps was 4 and is now 10000");
+    }
+
+    @Test
+    void rejectsInvalidOptions() {
+        assertThat(run(1, experiment("--segmentation-augmentation=spin=3@0.2"))).contains("spin=3@0.2", "strong, none");
+        assertThat(run(1, experiment("--seeds=0"))).isEqualTo("--seeds 0 must be 1 or more");
+    }
+
+    @Test
+    void rejectsASiteNamedAll() throws IOException {
+        Files.move(folder.resolve("data/north"), folder.resolve("data/all"));
+
+        assertThat(run(1, experiment())).contains("Site all", "ADG-218");
+    }
+
+    @Test
+    void gaussiansRejectsAnUnwritableFolder() throws IOException {
+        Path file = Files.writeString(folder.resolve("file"), "in the way");
+
+        assertThat(run(1, "gaussians", "--steps=1", "--out=" + file.resolve("out")))
+                .contains("gaussians.json cannot be written: Not a directory", "ADG-624");
+    }
+
+    @Test
+    void theHelpFitsFortyLines() {
+        assertThat(Experiments.commandLine().getSubcommands().values())
+                .allMatch(command -> command.getUsageMessage().lines().count() <= 40);
+    }
+
+    private static String run(int exitCode, String... arguments) {
+        var error = new StringWriter();
+        assertThat(Experiments.commandLine()
+                        .setErr(new PrintWriter(error, true))
+                        .execute(arguments))
+                .as(error::toString)
+                .isEqualTo(exitCode);
+        return error.toString().strip();
+    }
+
+    private String[] experiment(String... more) {
+        Stream<String> always = Stream.of(
+                "experiment",
+                "--data=" + folder.resolve("data"),
+                "--out=" + folder.resolve("out"),
+                "--train-on=asyndgan+real-mercy",
+                "--accept=all",
+                "--image-size=16",
+                "--image-fit=crop",
+                "--image-load-size=32",
+                "--image-views=2",
+                "--image-symmetry=dihedral",
+                "--discriminator-kind=multi_scale",
+                "--generator-width=4",
+                "--discriminator-width=4",
+                "--segmentation-width=4");
+        return Stream.concat(always, Stream.of(more)).toArray(String[]::new);
+    }
+}

@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.3.0</version><relativePath>../..</relativePath></parent>
+  <artifactId>live</artifactId>
+  <name>AsynDGAN live</name>
+  <description>The live page of a run, a Micronaut application</description>
+
+  <dependencies>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+
+    <!-- The browser tests also cover the site's page. -->
+    <dependency><groupId>org.asyndgan</groupId><artifactId>discriminator-worker</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-http-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.micronaut.test</groupId><artifactId>micronaut-test-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path><groupId>io.micronaut</groupId><artifactId>micronaut-inject-java</artifactId><version>${micronaut.core.version}</version></path>
+          </annotationProcessorPaths>
+          <compilerArgs combine.children="append">
+            <arg>-Amicronaut.processing.group=org.asyndgan</arg>
+            <arg>-Amicronaut.processing.module=live</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

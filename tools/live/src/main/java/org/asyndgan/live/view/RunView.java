@@ -1,0 +1,257 @@
+package org.asyndgan.live.view;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.asyndgan.protocol.EventData;
+import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Published;
+import org.asyndgan.protocol.EventData.Scored;
+import org.asyndgan.protocol.EventData.SiteChanged;
+import org.asyndgan.protocol.EventData.SiteStatus;
+import org.asyndgan.protocol.EventData.Started;
+import org.asyndgan.protocol.EventData.Stepped;
+import org.asyndgan.protocol.EventData.Trained;
+import org.asyndgan.protocol.EventData.Validated;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.page.Series;
+
+/** The state of a run shown on the live page. A single thread adds each record once; any thread may read. */
+public final class RunView {
+
+    /** The page shows an alert if the run takes no step, or a site sends no answer, for this long. */
+    static final Duration OVERDUE = Duration.ofMinutes(2);
+
+    static final int MAX_SERIES = 4096;
+
+    private static final int POINTS = 1024;
+    private static final int MAX_DIFFERENCES = 10;
+    private static final int MAX_SCORES = 16;
+    private static final long MAX_PREVIEW_BYTES = 96L << 20;
+
+    private final RunSettings run;
+    private final Series series = new Series(POINTS, MAX_SERIES);
+    private final Series segmentation = new Series(POINTS, MAX_SERIES);
+    private final ProbeImages previews = new ProbeImages(MAX_PREVIEW_BYTES);
+    private final WorkerMessages messages = new WorkerMessages();
+    private final Map<String, SiteStatistics> sites = new TreeMap<>();
+    private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
+    private final Map<Alerts.Kind, List<String>> warnings = new EnumMap<>(Alerts.Kind.class);
+    private final Map<String, String> provenance = new TreeMap<>();
+    private GeneratorVersion version = GeneratorVersion.INITIAL;
+    private boolean isPublished;
+    private double stepsPerSecond = Double.NaN;
+    private Optional<Instant> lastStep = Optional.empty();
+    private Optional<Instant> lastRecord = Optional.empty();
+
+    /** Creates a view that lists the given sites even before they join. */
+    public RunView(RunSettings run, Collection<SiteId> sites) {
+        this.run = run;
+        sites.forEach(this::site);
+        run.values().forEach((name, value) -> provenance.put("run " + name, value.toString()));
+    }
+
+    /** Whether the previews' channels are red, green and blue. */
+    public boolean isRgb() {
+        return run.isRgb();
+    }
+
+    /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
+    public synchronized void event(RunEvent event) {
+        messages.add(event);
+        if (event.data() instanceof SiteStatus status) {
+            if (!status.privacy().isEmpty()) {
+                site(event.site().orElseThrow()).reportedPrivacy(status.privacy());
+            }
+        } else {
+            centralEvent(event);
+        }
+    }
+
+    private void centralEvent(RunEvent event) {
+        seen(event.at());
+        EventData data = event.data();
+        if (data instanceof Started started) {
+            warnings.remove(Alerts.Kind.STALL);
+            provenance.put("generator parameters", Long.toString(started.parameters()));
+            provenance.put("generator engine", started.engine());
+            provenance.put("generator java", started.javaVersion());
+        } else if (data instanceof Stepped stepped) {
+            plot(series, event);
+            stepsPerSecond = stepped.stepsPerSecond();
+        } else if (data instanceof Trained || data instanceof Validated) {
+            plot(segmentation, event);
+        } else if (data instanceof Scored) {
+            scored(Scalars.of(event).values());
+        } else if (data instanceof SiteChanged change) {
+            site(change.site()).participates(change.participation());
+        } else if (data instanceof Alerts alerts) {
+            warnings.put(alerts.kind(), alerts.messages());
+        } else if (data instanceof Published published) {
+            isPublished |= published.isComplete();
+        }
+    }
+
+    private static void plot(Series target, RunEvent event) {
+        Scalars scalars = Scalars.of(event);
+        long at = event.at().toEpochMilli();
+        scalars.values().forEach((name, value) -> target.put(name, scalars.step(), at, value));
+    }
+
+    private List<String> warnings(Alerts.Kind kind) {
+        return warnings.getOrDefault(kind, List.of());
+    }
+
+    /** Records a score. A run may have several trainers, and a restarted trainer sends its score again. */
+    private void scored(Map<String, Double> score) {
+        scores.remove(score);
+        scores.addLast(score);
+        if (scores.size() > MAX_SCORES) {
+            scores.removeFirst();
+        }
+    }
+
+    /** Adds a journal record written at the given time. */
+    public synchronized void record(FoldRecord record, Instant at) {
+        seen(at);
+        version = record.made();
+        record.members().forEach(change -> site(change.site()).changed(change, at));
+        record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
+        record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
+        record.batches().forEach(batch -> site(batch.site()).generated(batch, at));
+        if (!record.folds().isEmpty()) {
+            lastStep = Optional.of(at);
+        }
+    }
+
+    /** Adds a preview. */
+    public synchronized void preview(Preview preview) {
+        previews.put(preview);
+    }
+
+    private SiteStatistics site(SiteId site) {
+        return sites.computeIfAbsent(site.slug(), name -> new SiteStatistics());
+    }
+
+    private void seen(Instant at) {
+        lastRecord = Optional.of(lastRecord.filter(at::isBefore).orElse(at));
+    }
+
+    public synchronized RunSummary summary(Instant now) {
+        List<RunSummary.SiteRow> rows = new ArrayList<>();
+        sites.forEach((name, site) -> rows.add(site.row(name, now, isFinished() ? lastStep : Optional.empty())));
+
+        return new RunSummary(
+                run.name(),
+                state(now),
+                version.step(),
+                run.steps(),
+                version.epoch(),
+                Double.isFinite(stepsPerSecond) ? stepsPerSecond : null,
+                lastRecord
+                        .map(at -> Math.max(0, Duration.between(at, now).toMillis()))
+                        .orElse(null),
+                List.copyOf(scores),
+                rows,
+                previews.steps(),
+                previews.probes(isRgb()),
+                alerts(now, rows),
+                messages.latest(),
+                new TreeMap<>(provenance),
+                series.names(),
+                segmentation.names());
+    }
+
+    private boolean isFinished() {
+        return version.step() >= run.steps();
+    }
+
+    private boolean isStalled(Instant now) {
+        return !isFinished()
+                && lastStep.filter(at -> at.plus(OVERDUE).isBefore(now)).isPresent();
+    }
+
+    private String state(Instant now) {
+        if (isFinished() && !scores.isEmpty()) {
+            return "scored";
+        }
+        if (isFinished()) {
+            return isPublished ? "published" : "finished";
+        }
+        if (lastStep.isEmpty() || !warnings(Alerts.Kind.STALL).isEmpty()) {
+            return "waiting for sites";
+        }
+        return isStalled(now) ? "no step" : "training";
+    }
+
+    private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows) {
+        List<String> alerts = new ArrayList<>();
+        String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
+        List<String> stall = warnings(Alerts.Kind.STALL);
+        if (!isPublished) {
+            alerts.addAll(stall);
+        }
+        if (isStalled(now)) {
+            alerts.add("No step" + overdue + " The generator's /health shows what it is waiting for.");
+        }
+        for (RunSummary.SiteRow row : rows) {
+            if (row.state().equals("suspended")) {
+                alerts.add("Site " + row.site()
+                        + " was suspended for invalid records. Run \"asyndgan dead-letters\" to list them.");
+            } else if (row.state().equals("absent") && !isFinished()) {
+                alerts.add("Site " + row.site() + " has stopped answering."
+                        + (stall.isEmpty() ? " The run continues without it until its next answer." : "")
+                        + " Check its /health and its log.");
+            } else if (row.state().equals("withdrawn")) {
+                alerts.add("Site " + row.site() + " has withdrawn. Its masks and style are left out of the data set.");
+            } else if (row.state().equals("quarantined")) {
+                alerts.add("Site " + row.site() + " has an unresolved copy alarm. Its masks and style are left out of"
+                        + " the data set unless it resumes before that is published.");
+            } else if (row.state().equals("awaiting approval") && lastStep.isEmpty()) {
+                alerts.add(
+                        "Site " + row.site() + " has not approved the run yet. Ask it to approve or decline, or restart"
+                                + " the generator with --without " + row.site() + ".");
+            } else if (row.state().equals("no answer") && state(now).equals("training")) {
+                // The journal records answers only while training is advancing.
+                alerts.add("Site " + row.site() + " has not answered" + overdue);
+            }
+        }
+        if (state(now).equals("training")) {
+            alerts.addAll(warnings(Alerts.Kind.PACE));
+        }
+        warnings(Alerts.Kind.SITES_DIFFER).stream().limit(MAX_DIFFERENCES).forEach(alerts::add);
+        return alerts;
+    }
+
+    /** Returns the named series, or all series if the list is empty. */
+    public synchronized Series.Table series(List<String> names) {
+        return series.table(names);
+    }
+
+    /** Returns the minimum, maximum and mean of one kind of series across all sites. */
+    public synchronized Series.Table across(String kind) {
+        return series.across(kind);
+    }
+
+    /** Returns the segmentation trainer's series, indexed by its own step count. */
+    public synchronized Series.Table segmentation() {
+        return segmentation.table(List.of());
+    }
+
+    public synchronized Optional<Preview> previewAt(long step, int probe) {
+        return previews.at(step, probe);
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Worker observability: log lines, {@code /prometheus}, {@code /health} and events on Kafka.
- *
- * <p>Each worker has a table of {@link org.asyndgan.worker.telemetry.EventType}s, from which {@link
- * org.asyndgan.worker.telemetry.Telemetry} produces all four. Training never depends on them.
- */
-package org.asyndgan.worker.telemetry;
