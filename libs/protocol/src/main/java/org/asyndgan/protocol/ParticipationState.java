@@ -13,6 +13,9 @@ public enum ParticipationState {
     /** The run is within the site's policy but has not been approved yet. The first step waits for the site. */
     AWAITING_APPROVAL,
 
+    /** The site has approved the run and trains its denoiser, which needs nothing from the centre. The first step waits for it. */
+    TRAINING,
+
     /** The run is outside the site's policy, does not fit its data, or was declined by someone at the site. */
     DECLINED,
 

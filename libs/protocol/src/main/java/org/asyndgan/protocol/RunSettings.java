@@ -19,6 +19,7 @@ import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.reference.TissueBands;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
@@ -41,7 +42,7 @@ public record RunSettings(
         @Help("Name of the run") String name,
         @Help("Random seed; does not affect the sites' secret random numbers") long seed,
         @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
-        @Help("Number of generator training steps") long steps,
+        @Help("Number of generator training steps, including those of the draft") long steps,
         @Help("Number of images per site in each step") int batchSize,
         @Help("Learning rate of the generator") double learningRate,
         @Help("Adversarial loss function") AdversarialLoss loss,
@@ -53,6 +54,7 @@ public record RunSettings(
                 int maxStaleness,
         ImageSettings image,
         ReferenceSettings reference,
+        DraftSettings draft,
         GeneratorSettings generator,
         DiscriminatorSettings discriminator,
         SegmentationSettings segmentation) {
@@ -70,6 +72,9 @@ public record RunSettings(
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
     private static final int PAINTINGS_PER_MASK = 4;
+    private static final int DRAFT_BATCH_SIZE = 8;
+    private static final int DRAFT_SIZE_MULTIPLE = 16;
+    private static final int STEPS_PER_DRAFT_STEP = 6;
     private static final int MAX_STEPS = 1_000_000_000;
     private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
     private static final int MAX_ROWS_PER_PASS = 32;
@@ -81,6 +86,10 @@ public record RunSettings(
                 "'" + RunJson.printable(name) + "' is not a valid run name; use up to 60"
                         + " lower-case letters, digits and hyphens");
         requireRange("steps", steps, 1, MAX_STEPS);
+        require(
+                draft.steps() < steps,
+                "draft.steps " + draft.steps() + " leaves none of the " + steps
+                        + " steps for the refiner; lower it or raise steps");
         requireRange("batchSize", batchSize, 1, 4096);
         requireRate("learningRate", learningRate);
         requireRange("quorum", quorum, 0, 10_000);
@@ -205,6 +214,40 @@ public record RunSettings(
     /** The side of what the GAN trains on. The paper's generator normalises over its input, so it needs whole images. */
     public int patchSize() {
         return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
+    }
+
+    /** The number of first steps that train the draft network, if any site has a denoiser; 0 with the paper's generator. */
+    public long draftSteps() {
+        if (generator.kind() != GeneratorKind.REFINER) {
+            return 0;
+        }
+        return draft.steps() > 0 ? draft.steps() : steps / STEPS_PER_DRAFT_STEP;
+    }
+
+    /** The maximum number of steps for which a site trains its denoiser; 0 in a run without a draft. */
+    public long denoiserSteps() {
+        return draft.siteSteps() > 0 && draftSteps() > 0 ? draft.siteSteps() : draftSteps();
+    }
+
+    /** The side of a draft: {@code draft.size}, or the smallest that the denoiser allows and that holds the image. */
+    public int draftSize() {
+        int multiples = (image.size() + DRAFT_SIZE_MULTIPLE - 1) / DRAFT_SIZE_MULTIPLE;
+        return Math.min(draft.size(), multiples * DRAFT_SIZE_MULTIPLE);
+    }
+
+    /** Resamples whole images and masks to the draft's size. The centre and the sites must do this alike. */
+    public Resize draftGrid() {
+        return new Resize(draftSize(), draftSize());
+    }
+
+    /** The shape [B, C, H, W] of a batch for the discriminator, and of its gradient. */
+    public int[] batchShape() {
+        return new int[] {batchSize, channels(), patchSize(), patchSize()};
+    }
+
+    /** The shape [B, C, H, W] of a draft batch, and of its answer. */
+    public int[] draftBatchShape() {
+        return new int[] {DRAFT_BATCH_SIZE, channels(), draftSize(), draftSize()};
     }
 
     /** The side of what the U-Nets train on. They must recognise organs, and so need more context than the GAN. */
@@ -433,6 +476,25 @@ public record RunSettings(
         public ReferenceSettings {
             require(channel.matches("[\\w+.*-]{0,40}"), "reference.channel must be the name of a channel, such as T1");
             require(checksum.matches("([0-9a-f]{64})?"), "reference.checksum must be empty or a SHA-256 hash");
+        }
+    }
+
+    /** Settings of the sites' denoisers and of the centre's draft network, which have the same architecture. */
+    public record DraftSettings(
+            @Help("Maximum width and height of the draft in pixels, a multiple of 16") int size,
+            @Help("Number of feature maps in the first convolution of the denoisers and the draft network") int width,
+            @Help("Number of the first steps that train the draft network; 0 means a sixth") long steps,
+            @Help("Maximum number of steps for which each site trains its denoiser; 0 means as many as the draft has")
+                    long siteSteps) {
+
+        public DraftSettings {
+            requireRange("draft.size", size, DRAFT_SIZE_MULTIPLE, 256);
+            require(
+                    size % DRAFT_SIZE_MULTIPLE == 0,
+                    "draft.size " + size + " is not a multiple of 16; choose 64, for example");
+            requireRange("draft.width", width, 2, 256);
+            requireRange("draft.steps", steps, 0, MAX_STEPS);
+            requireRange("draft.siteSteps", siteSteps, 0, MAX_STEPS);
         }
     }
 

@@ -210,12 +210,12 @@ public final class FoldPlanner {
         return membership.missingMajority(generator.isFinished() ? Status::allowsUse : Status.JOINED::equals);
     }
 
-    /** Whether too few sites are joined or awaiting approval for the next step, or none is left for the data set. */
+    /** Whether too few sites are joined or about to join for the next step, or none is left for the data set. */
     public boolean lacksSites() {
         if (generator.isFinished()) {
             return generator.state().learnt(run.weighting()).isEmpty();
         }
-        return membership.joinedOrAwaitingApproval() < sitesNeeded(run.deadline() > 0);
+        return membership.joinedOrPreparing() < sitesNeeded(run.deadline() > 0);
     }
 
     public Map<SiteId, Participation> participations() {

@@ -24,8 +24,8 @@ import org.asyndgan.protocol.port.Arrival;
 /**
  * Derives the {@link Status} of each site from its manifests, the operator's decisions and the journal.
  *
- * <p>A site joins when its manifest and all its masks have arrived. The first step waits for sites that are silent or
- * awaiting approval, but not for sites in any other {@link ParticipationState}. The first rule that applies decides:
+ * <p>A site joins when its manifest and all its masks have arrived. The first step waits for sites that are silent,
+ * awaiting approval or training their denoiser, but not for sites in any other {@link ParticipationState}. The first rule that applies decides:
  *
  * <pre>
  * status       begins when the site                      ends when it
@@ -179,12 +179,15 @@ final class Membership {
         boolean hasBegun = !generator.members().isEmpty();
         return (hasBegun ? generator.members().keySet() : invited)
                 .stream()
-                        .filter(site -> statusOf(site) == Status.JOINED || (!hasBegun && awaitsApproval(site)))
+                        .filter(site -> statusOf(site) == Status.JOINED || (!hasBegun && isPreparing(site)))
                         .toList();
     }
 
-    private boolean awaitsApproval(SiteId site) {
-        return stateOf(site) == ParticipationState.AWAITING_APPROVAL && mayTakePart(site);
+    /** Whether a site is about to join: it awaits approval, or trains its denoiser. */
+    private boolean isPreparing(SiteId site) {
+        ParticipationState state = stateOf(site);
+        return (state == ParticipationState.AWAITING_APPROVAL || state == ParticipationState.TRAINING)
+                && mayTakePart(site);
     }
 
     private boolean mayTakePart(SiteId site) {
@@ -208,12 +211,12 @@ final class Membership {
 
     /** Whether an expected site has approved the run and shared all its masks. */
     boolean isReady(SiteId site) {
-        return hasAllMasks(site) && !awaitsApproval(site);
+        return hasAllMasks(site) && !isPreparing(site);
     }
 
-    long joinedOrAwaitingApproval() {
+    long joinedOrPreparing() {
         return invited.stream()
-                .filter(site -> statusOf(site) == Status.JOINED || awaitsApproval(site))
+                .filter(site -> statusOf(site) == Status.JOINED || isPreparing(site))
                 .count();
     }
 

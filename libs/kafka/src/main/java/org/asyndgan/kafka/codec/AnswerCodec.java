@@ -11,7 +11,8 @@ import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.schemas.GradientField;
 import org.asyndgan.schemas.GradientMessage;
 
-record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAnswer, GradientMessage> {
+record AnswerCodec(PixelCodec patches, PixelCodec drafts, SiteId site)
+        implements Codec<PositionedAnswer, GradientMessage> {
 
     @Override
     public GradientMessage encode(PositionedAnswer positioned) {
@@ -34,7 +35,7 @@ record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAn
                 : new SiteGradient(
                         batch,
                         Fields.decode(gradient.getGeneratedBy()),
-                        pixels.gradient(gradient.getValues()),
+                        (drafts.matches(gradient.getValues()) ? drafts : patches).gradient(gradient.getValues()),
                         report(gradient));
         return new PositionedAnswer(answer, Fields.atLeast(0, "position", message.getPosition()));
     }
@@ -46,7 +47,8 @@ record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAn
 
     @Override
     public long payloadBytes() {
-        return pixels.batchSize() * (pixels.imageBytes() + (long) pixels.channels() * Double.BYTES);
+        long factors = (long) patches.channels() * Double.BYTES;
+        return Math.max(patches.batchBytes(factors), drafts.batchBytes(factors));
     }
 
     private static GradientField field(SiteGradient gradient) {

@@ -3,12 +3,13 @@ package org.asyndgan.kafka.codec;
 import java.util.List;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.schemas.BatchMessage;
 import org.asyndgan.schemas.MaskUseField;
 
-record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatch, BatchMessage> {
+record BatchCodec(PixelCodec patches, PixelCodec drafts, SiteId site) implements Codec<SyntheticBatch, BatchMessage> {
 
     /** Upper bound per mask, since sites choose the ids: 3 bytes per character, plus the length and the flip. */
     private static final int MASK_USE_BYTES = 3 * Fields.MAX_NAME + 3;
@@ -19,7 +20,11 @@ record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatc
                 .map(use -> new MaskUseField(use.mask(), use.flip()))
                 .toList();
         return new BatchMessage(
-                batch.id().sequence(), Fields.encode(batch.generatedBy()), masks, PixelCodec.encode(batch.images()));
+                batch.id().sequence(),
+                Fields.encode(batch.generatedBy()),
+                masks,
+                PixelCodec.encode(batch.images()),
+                batch.noise().stream().map(NoiseLevel::round).toList());
     }
 
     @Override
@@ -31,7 +36,8 @@ record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatc
                 new BatchId(site, message.getSequence()),
                 Fields.decode(message.getGeneratedBy()),
                 masks,
-                pixels.images(message.getImages()));
+                (message.getNoise().isEmpty() ? patches : drafts).images(message.getImages()),
+                message.getNoise().stream().map(NoiseLevel::new).toList());
     }
 
     @Override
@@ -41,6 +47,6 @@ record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatc
 
     @Override
     public long payloadBytes() {
-        return pixels.batchSize() * (pixels.imageBytes() + MASK_USE_BYTES);
+        return Math.max(patches.batchBytes(MASK_USE_BYTES), drafts.batchBytes(MASK_USE_BYTES + 1));
     }
 }

@@ -24,6 +24,21 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         return new PixelCodec(run.batchSize(), run.channels(), run.patchSize(), run.classes());
     }
 
+    /** For draft batches and their answers. */
+    static PixelCodec ofDrafts(RunSettings run) {
+        return new PixelCodec(run.draftBatchShape()[0], run.channels(), run.draftSize(), run.classes());
+    }
+
+    /** Whether a tensor claims the shape of this codec's batches. */
+    boolean matches(TensorField batch) {
+        return batch.getShape().equals(List.of(batchSize, channels, size, size));
+    }
+
+    /** The size of a batch in which each image comes with this many more bytes. */
+    long batchBytes(long morePerImage) {
+        return batchSize * (imageBytes() + morePerImage);
+    }
+
     long maskBytes() {
         return (long) size * size;
     }
@@ -80,7 +95,7 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         return EightBit.decode(bytes(tensor.getData(), batchSize * imageBytes()), shape);
     }
 
-    /** Decodes a gradient [B, C, H, W]. Non-finite elements become NaN, which counts as a fault of the site. */
+    /** Decodes a gradient [B, C, H, W]. Non-finite elements become NaN. */
     FloatTensor gradient(TensorField tensor) {
         int[] shape = shape(tensor, batchSize, channels, size, size);
         double[] factors =

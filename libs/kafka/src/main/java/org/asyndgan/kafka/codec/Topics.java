@@ -59,11 +59,17 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public Topic<SyntheticBatch> synthetic(SiteId site) {
-        return of(TopicKind.SYNTHETIC, Optional.of(site), new BatchCodec(PixelCodec.ofPatches(run), site));
+        return of(
+                TopicKind.SYNTHETIC,
+                Optional.of(site),
+                new BatchCodec(PixelCodec.ofPatches(run), PixelCodec.ofDrafts(run), site));
     }
 
     public Topic<PositionedAnswer> gradients(SiteId site) {
-        return of(TopicKind.GRADIENTS, Optional.of(site), new AnswerCodec(PixelCodec.ofPatches(run), site));
+        return of(
+                TopicKind.GRADIENTS,
+                Optional.of(site),
+                new AnswerCodec(PixelCodec.ofPatches(run), PixelCodec.ofDrafts(run), site));
     }
 
     public Topic<FoldRecord> journal() {

@@ -91,8 +91,8 @@ class InvalidMessagesTest {
 
     @Test
     void batches() {
-        var message =
-                new BatchMessage(2L, new VersionField(1, 4L), List.of(new MaskUseField("m", 3)), tensor(1, 1, 16, 16));
+        var message = new BatchMessage(
+                2L, new VersionField(1, 4L), List.of(new MaskUseField("m", 3)), tensor(1, 1, 16, 16), List.of());
         var batch = new Sample(TOPICS.synthetic(MERCY), message);
 
         batch.refuses("masks", List.of(), "but 0 masks");
