@@ -274,7 +274,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 view,
                 site.discriminator()::privacy,
                 next -> runs.changing(run, next),
-                () -> runs.sending(run),
+                runs::sending,
                 new SentCounts(
                         decisions,
                         run,

@@ -23,7 +23,6 @@ import org.asyndgan.discriminator.approval.MaskExamples;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
-import org.asyndgan.discriminator.worker.RunFacts.Consent;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
@@ -38,8 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Selects the latest approved run to work on, and keeps the audit log and the centre informed about all open runs.
  *
- * <p>For each run it collects the {@link RunFacts}, lets them decide, and applies the effects. A state is published by
- * the site's loop for the active run, and otherwise in a state-only manifest. Not thread-safe.
+ * <p>Each reviewed run has one {@link OpenRun}. Its {@link RunFacts} decide, and this class applies the effects. A state
+ * is published by the site's loop for the active run, and otherwise in a state-only manifest. Not thread-safe.
  */
 final class SiteRuns implements RunSelector {
 
@@ -60,8 +59,8 @@ final class SiteRuns implements RunSelector {
     /** Maximum number of other runs to which a worker with a named run replies. */
     private static final int MAX_OTHER_RUNS = 100;
 
-    /** A selection also depends on time, so it is recomputed at this interval. */
-    private static final int SELECTION_MILLIS = 5000;
+    /** While nothing else changes, runs are evaluated at this interval, which also paces repeats of rejected manifests. */
+    private static final int EVALUATION_MILLIS = 5000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
@@ -74,14 +73,17 @@ final class SiteRuns implements RunSelector {
     private final InstantSource clock;
     private final AbsentRuns absent = new AbsentRuns();
     private final Optional<AuditEntry> pauseAtStart;
-    private final Map<RunSettings, Reviewed> reviews = new HashMap<>();
-    private final Map<RunSettings, Participation> failures = new HashMap<>();
-    private final Map<RunSettings, Announcement> announced = new LinkedHashMap<>();
+    private final Map<RunSettings, OpenRun> runs = new LinkedHashMap<>();
+
+    /** The replies to runs that this worker does not serve, by name. They outlive their runs, so that the limit holds. */
     private final Map<String, Participation> otherRuns = new HashMap<>();
+
     private Optional<Active> active = Optional.empty();
 
-    /** The inputs and the result of the last selection; empty if it must be recomputed. */
-    private Optional<Selection> selection = Optional.empty();
+    /** The inputs of the last evaluation; empty if the next selection must evaluate the runs in any case. */
+    private Optional<Inputs> evaluated = Optional.empty();
+
+    private Optional<RunSettings> selected = Optional.empty();
 
     /** The run whose files were read last, if the latest call of {@link #select} read them. */
     private Optional<RunSettings> justRead = Optional.empty();
@@ -112,29 +114,29 @@ final class SiteRuns implements RunSelector {
     @Override
     public Optional<RunSettings> select(List<RunSettings> open) {
         justRead = Optional.empty();
-        long period = clock.millis() / SELECTION_MILLIS;
-        boolean isCurrent = selection.isPresent()
-                && selection.get().period() == period
-                && selection.get().open().equals(open);
-        if (!isCurrent) {
+        long period = clock.millis() / EVALUATION_MILLIS;
+        if (evaluated
+                .filter(last -> last.period() == period && last.open().equals(open))
+                .isEmpty()) {
             absent.gone(log.history().openRuns(), open, clock.instant()).forEach(this::close);
-            reviews.keySet().retainAll(open);
-            failures.keySet().retainAll(open);
-            announced.keySet().retainAll(open);
+            runs.keySet().retainAll(open);
         }
-        if (active.isPresent() && mustLeave(active.get())) {
-            return Optional.empty();
-        }
-        if (!isCurrent || selection.get().entries() != log.size()) {
-            selection = Optional.of(new Selection(List.copyOf(open), period, log.size(), evaluate(open)));
-            // Reading files can take minutes, and the active task is polled next.
-            if (active.isPresent()
-                    && target().is(JOINED)
-                    && !mayContinue(active.get().run())) {
+        if (active.isPresent()) {
+            leaveIfObsolete();
+            if (!target().is(JOINED)) {
                 return Optional.empty();
             }
         }
-        return selection.get().selected();
+        var inputs = new Inputs(List.copyOf(open), period, log.size());
+        if (!evaluated.equals(Optional.of(inputs))) {
+            selected = evaluate(open);
+            evaluated = Optional.of(inputs);
+            // Reading files can take minutes, and the active task is polled next.
+            if (active.isPresent() && target().is(JOINED) && !updateActive().is(JOINED)) {
+                return Optional.empty();
+            }
+        }
+        return selected;
     }
 
     @Override
@@ -152,41 +154,44 @@ final class SiteRuns implements RunSelector {
         }
     }
 
-    /** The active task also ends after a pause too short to be noticed, because it holds the images from before. */
-    private boolean mustLeave(Active task) {
-        if (task.target().is(JOINED)) {
-            if (!reviews.containsKey(task.run())) {
-                setTarget(new Participation(LEFT, "the run is no longer open"));
-            } else if (isOutdated(reviews.get(task.run()))) {
-                setTarget(RunFacts.PAUSED_BY_PERSON);
-            }
+    /** Ends the active task if its run is closed, or after any pause, because the task holds the images from before. */
+    private void leaveIfObsolete() {
+        if (!target().is(JOINED)) {
+            return;
         }
-        return !target().is(JOINED);
+        OpenRun run = runs.get(active.orElseThrow().run());
+        if (run == null) {
+            setTarget(new Participation(LEFT, "the run is no longer open"));
+        } else if (run.wasResumedSinceReview(log.history())) {
+            setTarget(RunFacts.PAUSED_BY_PERSON);
+        }
     }
 
-    private boolean mayContinue(RunSettings run) {
-        return !mustLeave(active.orElseThrow()) && update(run, false).is(JOINED);
+    /** Applies the latest decisions to the active run, and returns its new target. */
+    private Participation updateActive() {
+        leaveIfObsolete();
+        return target().is(JOINED) ? update(runs.get(active.orElseThrow().run()), false) : target();
     }
 
     private Optional<RunSettings> evaluate(List<RunSettings> open) {
         Optional<AuditEntry> pause = log.history().pause();
         isShutDown |= pause.isPresent() && pause.get().type() == AuditEvent.SHUT_DOWN && !pause.equals(pauseAtStart);
         health.problem("new runs", "");
-        Optional<RunSettings> selected = Optional.empty();
+        Optional<RunSettings> latest = Optional.empty();
         for (RunSettings run : open) {
             if (!serves(run.name())) {
                 replyToOtherRun(run);
             } else if (ensureReviewed(run)) {
-                if (update(run, selected.isPresent()).is(JOINED)) {
-                    selected = Optional.of(run);
+                if (update(runs.get(run), latest.isPresent()).is(JOINED)) {
+                    latest = Optional.of(run);
                 }
-                if (onlyRun.isPresent() && reviews.get(run).review() instanceof Refusal refusal) {
+                if (onlyRun.isPresent() && runs.get(run).review() instanceof Refusal refusal) {
                     throw new CodedException(
                             ErrorCode.RUN_MISMATCH, "Cannot join run " + run.name() + ". " + refusal.message());
                 }
             }
         }
-        return selected;
+        return latest;
     }
 
     private boolean serves(String name) {
@@ -209,9 +214,11 @@ final class SiteRuns implements RunSelector {
 
     /** Reviews a run if necessary. Returns false for a new run that must wait, which costs neither disk nor heap. */
     private boolean ensureReviewed(RunSettings run) {
-        Reviewed last = reviews.get(run);
+        OpenRun known = runs.get(run);
         boolean isOpen = log.history().isOpen(run.name(), SiteDecisions.sha256(run));
-        if (isActive(run) || (isOpen && last != null && !isOutdated(last) && !last.isRetryDue(clock.instant()))) {
+        boolean isCurrent =
+                known != null && !known.wasResumedSinceReview(log.history()) && !known.isRetryDue(clock.instant());
+        if (isActive(run) || (isOpen && isCurrent)) {
             return true;
         }
         if (!isOpen && log.history().hasTooManyNewRuns(clock.instant())) {
@@ -221,10 +228,6 @@ final class SiteRuns implements RunSelector {
         }
         review(run);
         return true;
-    }
-
-    private boolean isOutdated(Reviewed reviewed) {
-        return reviewed.resumptions() != log.history().resumptions();
     }
 
     private void review(RunSettings run) {
@@ -239,8 +242,12 @@ final class SiteRuns implements RunSelector {
                     "The site's data has changed since it joined, so it has withdrawn. Restore the files and restart the worker, or ask the centre for a run with a new name.");
         }
         recordReview(run, review);
-        int retries = reviews.containsKey(run) ? reviews.get(run).nextRetries() : 0;
-        reviews.put(run, new Reviewed(review, resumptions, approvals, clock.instant(), retries));
+        var reviewed = new OpenRun.Reviewed(review, resumptions, approvals, clock.instant());
+        if (runs.containsKey(run)) {
+            runs.get(run).replaceReview(reviewed);
+        } else {
+            runs.put(run, new OpenRun(run, reviewed));
+        }
         justRead = Optional.of(run);
     }
 
@@ -261,15 +268,16 @@ final class SiteRuns implements RunSelector {
     }
 
     /** Decides on a run, applies the effects, and returns the state that the site should have. */
-    private Participation update(RunSettings run, boolean hasNewerRun) {
-        RunFacts.Decision decision = facts(run, hasNewerRun).decide();
+    private Participation update(OpenRun run, boolean hasNewerRun) {
+        RunFacts.Decision decision =
+                run.facts(log.history(), approval, isShutDown, hasNewerRun).decide();
         for (RunFacts.Effect effect : decision.effects()) {
             switch (effect) {
                 case RECORD_APPROVAL ->
-                    log.append(entry(run, AuditEvent.AUTO_APPROVED, "approval=" + approval)
-                            .withDetails(reviews.get(run).review().terms()));
+                    log.append(entry(run.settings(), AuditEvent.AUTO_APPROVED, "approval=" + approval)
+                            .withDetails(run.review().terms()));
                 case ANNOUNCE -> {
-                    if (isActive(run)) {
+                    if (isActive(run.settings())) {
                         setTarget(decision.state());
                     } else {
                         announce(run, decision.state());
@@ -280,36 +288,12 @@ final class SiteRuns implements RunSelector {
         return decision.state();
     }
 
-    private RunFacts facts(RunSettings run, boolean hasNewerRun) {
-        SiteHistory history = log.history();
-        String sha256 = SiteDecisions.sha256(run);
-        Review review = reviews.get(run).review();
-        boolean isAutomatic = approval != Approval.MANUAL;
-        Optional<AuditEntry> approved = history.approval(run.name(), sha256, review.terms());
-        Consent consent = Consent.MISSING;
-        if (approved.isPresent() && (isAutomatic || approved.get().type() == AuditEvent.APPROVED)) {
-            consent = Consent.RECORDED;
-        } else if (isAutomatic && history.isOpen(run.name(), sha256) && !history.isLatestDecisionADecline()) {
-            // After a decline, the centre could otherwise open the same run under another name.
-            consent = Consent.AUTOMATIC;
-        }
-        return new RunFacts(
-                history.isDeclined(run.name(), sha256),
-                review instanceof Refusal refusal
-                        ? Optional.of(refusal.participation())
-                        : Optional.ofNullable(failures.get(run)),
-                isShutDown,
-                history.pause(),
-                consent,
-                hasNewerRun);
-    }
-
-    private void announce(RunSettings run, Participation state) {
+    private void announce(OpenRun run, Participation state) {
         var next = new Announcement(state, log.history().hasCopyAlarm());
-        if (!next.equals(announced.get(run))) {
+        if (!run.announced().equals(Optional.of(next))) {
             recordState(run, state);
-            if (publish(run, next, false)) {
-                announced.put(run, next);
+            if (publish(run.settings(), next, false)) {
+                run.markAnnounced(next);
             }
         }
     }
@@ -320,19 +304,18 @@ final class SiteRuns implements RunSelector {
                 || log.history().sharedData(SiteDecisions.sha256(run)).isEmpty();
     }
 
-    private void recordState(RunSettings run, Participation state) {
-        String name = run.name();
+    private void recordState(OpenRun run, Participation state) {
+        String name = run.settings().name();
         if (!log.history().state(name).equals(state.toString())) {
-            log.tryAppend(entry(run, AuditEvent.STATE, state.toString()));
+            log.tryAppend(entry(run.settings(), AuditEvent.STATE, state.toString()));
         }
         String text = state.toString();
         if (state.is(AWAITING_APPROVAL)) {
             text += "; decide with `asyndgan runs show " + name + "` or on the site's page";
-        } else if (reviews.get(run).review() instanceof Refusal refusal
-                && !refusal.message().equals(state.reason())) {
+        } else if (run.review() instanceof Refusal refusal && !refusal.message().equals(state.reason())) {
             text += "; " + refusal.message();
         }
-        boolean needsAttention = state.is(LEFT) ? reviews.get(run).isTemporary() : !state.is(JOINED);
+        boolean needsAttention = state.is(LEFT) ? run.isTemporarilyRefused() : !state.is(JOINED);
         (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
         health.problem("run " + name, needsAttention ? "run " + name + ": " + text : "");
     }
@@ -345,17 +328,16 @@ final class SiteRuns implements RunSelector {
      */
     boolean activate(RunSettings run) {
         active = Optional.of(new Active(run, Participation.JOINED));
-        if (!justRead.equals(Optional.of(run))
-                || reviews.get(run).approvals() != log.history().approvals()) {
+        if (!justRead.equals(Optional.of(run)) || runs.get(run).wasApprovedSinceReview(log.history())) {
             review(run);
         }
-        return mayContinue(run);
+        return updateActive().is(JOINED);
     }
 
     /** Called when the active run's task is closed. */
     void deactivate() {
         active = Optional.empty();
-        selection = Optional.empty();
+        evaluated = Optional.empty();
     }
 
     /** The state that the site should have in the active run. The loop publishes it when it leaves. */
@@ -377,31 +359,31 @@ final class SiteRuns implements RunSelector {
      * @throws ConsentEndedException if the loop is about to join, but a decision since the activation forbids it
      */
     void changing(RunSettings run, Participation next) {
+        Optional<OpenRun> open = Optional.ofNullable(runs.get(run));
         if (next.is(JOINED)) {
-            if (!mayContinue(run)) {
+            if (!updateActive().is(JOINED)) {
                 throw new ConsentEndedException();
             }
             if (log.history().sharedData(SiteDecisions.sha256(run)).isEmpty()) {
-                log.append(
-                        entry(run, AuditEvent.SHARING, ((Offer) reviews.get(run).review()).data()));
+                log.append(entry(run, AuditEvent.SHARING, ((Offer) runs.get(run).review()).data()));
             }
         } else if (next.is(PAUSED) && !next.equals(target())) {
             restrict(entry(run, AuditEvent.PAUSED, next.reason()));
         } else if (next.state().isTerminal()) {
-            failures.put(run, next);
+            open.ifPresent(state -> state.fail(next));
         }
         setTarget(next);
         // A decline is announced again by the next selection, because Site.publish records its delivery.
-        if (reviews.containsKey(run) && !next.is(DECLINED)) {
-            recordState(run, next);
-            announced.put(run, new Announcement(next, next.equals(Participation.COPY_ALARM)));
+        if (open.isPresent() && !next.is(DECLINED)) {
+            recordState(open.get(), next);
+            open.get().markAnnounced(new Announcement(next, next.equals(Participation.COPY_ALARM)));
         }
     }
 
     /** Called before the active run's loop sends data. Throws {@link ConsentEndedException} if a decision forbids it. */
-    void sending(RunSettings run) {
+    void sending() {
         long entries = log.size();
-        if (entries != checkedEntries && !mayContinue(run)) {
+        if (entries != checkedEntries && !updateActive().is(JOINED)) {
             throw new ConsentEndedException();
         }
         checkedEntries = entries;
@@ -417,9 +399,9 @@ final class SiteRuns implements RunSelector {
             Participation state = error.code() == ErrorCode.OTHER_MASKS_SHARED
                     ? new Participation(DECLINED, DATA_CHANGED.reason() + " (" + error.code() + ")")
                     : Participation.failed(error.code());
-            failures.put(run, state);
+            runs.get(run).fail(state);
             setTarget(state);
-            announce(run, state);
+            announce(runs.get(run), state);
         }
         if (!ERRORS_OF_ONE_RUN.contains(error.code()) || onlyRun.isPresent()) {
             throw error;
@@ -428,8 +410,8 @@ final class SiteRuns implements RunSelector {
 
     /** Called after each reconnection, because a manifest may have been lost with the previous connection. */
     void reconnected() {
-        announced.clear();
-        selection = Optional.empty();
+        runs.values().forEach(OpenRun::forgetAnnouncement);
+        evaluated = Optional.empty();
     }
 
     @Override
@@ -437,9 +419,11 @@ final class SiteRuns implements RunSelector {
         if (log.history().pause().isPresent()) {
             return Optional.of("someone at the site to resume it, with `asyndgan runs resume` or on its page");
         }
-        return announced.keySet().stream()
-                .filter(run -> announced.get(run).participation().is(AWAITING_APPROVAL))
-                .map(run -> "the approval of run " + run.name())
+        return runs.values().stream()
+                .filter(run -> run.announced()
+                        .filter(last -> last.participation().is(AWAITING_APPROVAL))
+                        .isPresent())
+                .map(run -> "the approval of run " + run.settings().name())
                 .findFirst();
     }
 
@@ -510,5 +494,6 @@ final class SiteRuns implements RunSelector {
     /** The run whose task is open. The task must end as soon as the target is no longer JOINED. */
     private record Active(RunSettings run, Participation target) {}
 
-    private record Selection(List<RunSettings> open, long period, long entries, Optional<RunSettings> selected) {}
+    /** Everything whose change requires a new evaluation: the open runs, the time and the size of the audit log. */
+    private record Inputs(List<RunSettings> open, long period, long entries) {}
 }

@@ -327,7 +327,7 @@ class HostileLogSimulation {
 
         @Override
         public void sending() {
-            runs.sending(RUN);
+            runs.sending();
         }
 
         @Override
