@@ -252,10 +252,7 @@ final class DryRun {
             return "";
         }
         if (!properties.sharesBody()) {
-            return "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy)."
-                    + (properties.findsBody(run)
-                            ? " It uses them only to measure the class statistics inside and outside the body.\n"
-                            : "\n");
+            return "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy).\n";
         }
         return "Each mask includes a BODY MASK, derived from the image's pixels: "
                 + (run.dataset().hasVolumes()
@@ -298,11 +295,10 @@ final class DryRun {
                 .count();
         return "It would publish CLASS STATISTICS, derived from the images' pixels: "
                 + counted(statistics.numbers(), "number")
-                + " for the mean intensity of " + classes + " of " + run.paintedClasses()
+                + " for the mean intensity of " + classes + " of " + run.classes()
                 + " classes, and how it varies between and within patients."
                 + " Classes that fewer than " + ClassStatistics.MIN_PATIENTS
                 + " patients have are left out; without patient ids, images are counted."
-                + (run.usesReferences() ? " The extra classes divide the body into bands by intensity rank." : "")
                 + " Other sites and readers of the data set can estimate the numbers, and by comparing two runs the"
                 + " centre can find one patient's class means."
                 + " A dry run lists the numbers in manifest.json. --withhold-statistics keeps them at the site.\n";

@@ -30,11 +30,10 @@ import org.slf4j.LoggerFactory;
 /**
  * A site's images, loaded with the settings of one run.
  *
- * @param measured the same images for the class statistics only; their masks may have bodies that the site withholds
  * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
  * @param smallest the training case with the lowest resolution
  */
-record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, long heapBytes, CaseSize smallest) {
+record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
@@ -105,13 +104,12 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
         channels.findings().forEach(finding -> LOG.warn("{}", finding));
         channels.requireAccepted(properties.accepted());
-        boolean skipsBody = run.image().body() && !properties.findsBody(run);
+        boolean skipsBody = run.image().body() && !properties.sharesBody();
         DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
         var progress = new LoadProgress(run, folder, heldBytes);
         InspectedSite read =
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
-        SiteDataset measured = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
-        SiteDataset dataset = skipsBody || properties.sharesBody() ? measured : measured.withoutBody();
+        SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
         requireSameMeaning(run, folder, dataset, properties.accepted());
         if (run.image().symmetry().compareTo(read.summary().profile().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
@@ -122,7 +120,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.accepted());
-        return new SiteImages(run, dataset, measured, progress.heapBytes(), progress.smallest());
+        return new SiteImages(run, dataset, progress.heapBytes(), progress.smallest());
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */
@@ -179,7 +177,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, lo
         if (properties.withholdSliceOrder()) {
             masks = masks.withoutSliceOrder();
         }
-        return properties.sharesStatistics() ? masks.withStatistics(run, measured) : masks;
+        return properties.sharesStatistics() ? masks.withStatistics(run) : masks;
     }
 
     /** The patient id of each training image; empty if any is missing. */

@@ -14,7 +14,6 @@ import java.util.Set;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.protocol.CopyCheckStatus;
-import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.setting.Flag;
 import org.asyndgan.runtime.setting.Settings;
@@ -33,8 +32,7 @@ public record SiteProperties(
                 @Nullable
                 List<String> labelMap,
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,
-        @Flag("Does not share body masks, which show each patient's outline. Best with reference scans.")
-                @Bindable(defaultValue = "false")
+        @Flag("Does not share body masks, which show each patient's outline.") @Bindable(defaultValue = "false")
                 boolean withholdBody,
         @Flag("Does not share the mean and spread of each class's intensities. Other sites' are used instead.")
                 @Bindable(defaultValue = "false")
@@ -103,11 +101,6 @@ public record SiteProperties(
     /** Whether body masks may leave the site. They are derived from the images, so epsilon would not cover them. */
     boolean sharesBody() {
         return !withholdBody && privacyEpsilon == null;
-    }
-
-    /** Whether the site needs body masks: to share them, or only to measure the statistics of the tissue bands. */
-    boolean findsBody(RunSettings run) {
-        return sharesBody() || (run.usesReferences() && sharesStatistics());
     }
 
     /** Whether class statistics may leave the site. Epsilon would not cover them either. */

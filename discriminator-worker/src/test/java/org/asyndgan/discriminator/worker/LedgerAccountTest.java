@@ -121,11 +121,7 @@ class LedgerAccountTest {
         return LedgerAccount.plan(
                 properties,
                 new SiteImages(
-                        run,
-                        dataset,
-                        dataset,
-                        0,
-                        new SiteImages.CaseSize("", run.image().size())),
+                        run, dataset, 0, new SiteImages.CaseSize("", run.image().size())),
                 LedgerState.readOrEmpty(folder));
     }
 

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +25,6 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.runtime.setting.WorkerArguments;
@@ -56,16 +54,6 @@ class SiteImagesTest {
             2,
             "generator.siteCode",
             0));
-
-    private static final RunSettings WITH_REFERENCES = RUN.with(Map.of(
-            "generator.kind",
-            "REFINER",
-            "image.patch",
-            16,
-            "reference.channel",
-            "T1",
-            "reference.checksum",
-            "0".repeat(64)));
 
     @TempDir
     Path folder;
@@ -188,46 +176,6 @@ class SiteImagesTest {
 
         assertThat(summary).contains("withholds").doesNotContain("BODY MASK");
         assertThat(sharedClasses()).containsExactly(0, 2);
-    }
-
-    @Test
-    void withReferencesAWithheldBodyChangesOnlyTheStatistics() throws IOException {
-        for (int i = 2; i < 6; i++) {
-            int period = 90 + i;
-            write("images/doe-" + i + "_0000.nii", p -> distance(p) < 11 ? 100 + p % period : 0);
-            write("labels/doe-" + i + ".nii", p -> distance(p) < 3 ? 1 : 0);
-            Files.writeString(folder.resolve("data/manifest.csv"), "doe-" + i + ",train\n", StandardOpenOption.APPEND);
-        }
-
-        SharedMasks found = withheld(WITH_REFERENCES);
-        SharedMasks neverFound = withheld(WITH_REFERENCES.with("reference.checksum", ""));
-
-        assertThat(found.all()).isEqualTo(neverFound.all());
-        assertThat(found.fingerprint()).isEqualTo(neverFound.fingerprint());
-        assertThat(found.statistics().hasClass(WITH_REFERENCES.paintedClasses() - 1))
-                .isTrue();
-        assertThat(neverFound.statistics().hasClass(BodyMask.BODY)).isFalse();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theDryRunSaysWhetherAWithheldBodyIsMeasured(boolean withholdsStatistics) throws IOException {
-        String summary = dryRun(
-                WITH_REFERENCES,
-                Map.of("asyndgan.site.withhold-body", true, "asyndgan.site.withhold-statistics", withholdsStatistics));
-
-        assertThat(summary.contains("only to measure")).isEqualTo(!withholdsStatistics);
-        assertThat(sharedClasses()).containsExactly(0, 2);
-    }
-
-    private SharedMasks withheld(RunSettings run) {
-        return SiteImages.read(
-                        properties(true),
-                        folder.resolve("state"),
-                        SiteImages.cache(folder.resolve("state"), "references-" + run.usesReferences()),
-                        run,
-                        0)
-                .shared(properties(true), new byte[16]);
     }
 
     private SiteImages read(RunSettings run, long heldBytes) {

@@ -145,10 +145,6 @@ public final class GeneratorLoop {
         while (next.isPresent()) {
             boolean isFirst = generator.members().isEmpty();
             FoldRecord record = generator.apply(isFirst ? withEngine(next.get().record()) : next.get());
-            if (isFirst) {
-                // Only now, so that a site that joins later cannot end the run with its masks.
-                generator.requireReferencesFit();
-            }
             steps.add(new FoldStep(record, next.get().gradients()));
             batches.addAll(generator.generate(record.batches()));
             boolean hasMore = isAsync() && now() < lastStart && !isFinished() && inbox.poll(this::take) > 0;

@@ -3,10 +3,7 @@ package org.asyndgan.generator.worker;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.runtime.setting.Flag;
 
 /** Settings local to the generator. They are not published to the sites. */
@@ -23,17 +20,12 @@ public record GeneratorProperties(
                 List<String> without,
         @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialised from the seed.")
                 @Nullable
-                String initialWeights,
-        @Flag(label = "DIR", value = References.HELP) @Nullable String reference) {
+                String initialWeights) {
 
     static final String PREFIX = "asyndgan.generator";
 
     public GeneratorProperties {
         sites = sites == null ? List.of() : List.copyOf(sites);
         without = without == null ? List.of() : List.copyOf(without);
-    }
-
-    Optional<Path> referenceFolder() {
-        return Optional.ofNullable(reference).map(Path::of);
     }
 }

@@ -11,7 +11,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.generator.algorithm.RunReplay;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.RunCatalog;
@@ -44,25 +43,20 @@ public final class GeneratorReplay {
      * Replays the named run, or else the latest one, whether or not it has finished. Writes nothing.
      *
      * @param initialWeights the run's initial weights file; null if it had none or the state folder has a copy
-     * @param reference the folder of the run's reference scans, if it has any
      * @param fromSnapshot whether to start from the oldest snapshot in the state folder instead of step 0
      * @param lines receives the report
      * @throws CodedException ADG-320 if the weights differ, ADG-324 if another engine computed some steps, ADG-326
      *     if the log no longer allows a replay from step 0 and {@code fromSnapshot} is false
      */
     public static void run(
-            WorkerArguments arguments,
-            String initialWeights,
-            Optional<Path> reference,
-            boolean fromSnapshot,
-            Consumer<String> lines) {
+            WorkerArguments arguments, String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
         Settings.withBean("replay", arguments, GeneratorReplay.class, replay -> {
-            replay.replay(initialWeights, reference, fromSnapshot, lines);
+            replay.replay(initialWeights, fromSnapshot, lines);
             return null;
         });
     }
 
-    private void replay(String initialWeights, Optional<Path> reference, boolean fromSnapshot, Consumer<String> lines) {
+    private void replay(String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
         try (Resources resources = new Resources()) {
             RunCatalog catalog = resources.add(new RunCatalog(link));
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
@@ -74,8 +68,7 @@ public final class GeneratorReplay {
 
             JournalReader journal = resources.add(new JournalReader(link, run));
             SnapshotFolder snapshots = new SnapshotFolder(state, TrainingIdentity.of(run, GeneratorWorker.NAME), lines);
-            CentralGenerator generator =
-                    CentralGenerator.of(run, network, Optional.empty(), References.of(run, reference));
+            CentralGenerator generator = CentralGenerator.of(run, network);
             Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
             resources.add(generator.masks().storeIn(scratch));
             RunReplay.Result result = new RunReplay(generator, journal, step -> {}).replay(snapshots, fromSnapshot);

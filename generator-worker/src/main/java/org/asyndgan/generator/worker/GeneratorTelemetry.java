@@ -19,7 +19,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.BatchId;
@@ -108,7 +107,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .published()
             .counter("asyndgan.generator.snapshot.failures")
             .problem("snapshots", "{reason}");
-    private static final EventType REFERENCES = info("references");
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
     private static final EventType HANDOVER = info("handover").published();
@@ -433,10 +431,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
     @Override
     public void snapshotFailed(long step, String reason) {
         telemetry.event(SNAPSHOT_FAILED).step(step).with("reason", reason).emit();
-    }
-
-    void usesReferences(References references) {
-        telemetry.event(REFERENCES).with("note", references.describe()).emit();
     }
 
     void damagedSnapshot(String message) {

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.JournalReader;
@@ -46,7 +45,7 @@ public final class GeneratorWorker implements WorkerRole {
     static final String NAME = "generator";
     static final String WEIGHTS_FLAG = "--initial-weights";
     static final String SHAPE_FLAGS =
-            "--generator-width, --generator-blocks, --generator-site-code, --image-channels, --image-labels and --reference";
+            "--generator-width, --generator-blocks, --generator-site-code, --image-channels and --image-labels";
 
     private final WorkerProperties worker;
     private final GeneratorProperties properties;
@@ -54,7 +53,6 @@ public final class GeneratorWorker implements WorkerRole {
     private final LinkSettings link;
     private final Set<SiteId> sites;
     private final Set<SiteId> without;
-    private References references = References.NONE;
     private boolean isAnnounced;
     private boolean isFinished;
 
@@ -90,9 +88,6 @@ public final class GeneratorWorker implements WorkerRole {
             known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
             requireSites(run);
-            if (known.isPresent()) {
-                references = References.of(run, properties.referenceFolder());
-            }
             memory(run, sites.size()).require();
             RunAdmin.open(link, run, List.copyOf(sites));
             isAnnounced = true;
@@ -118,14 +113,11 @@ public final class GeneratorWorker implements WorkerRole {
         if (isFinished) {
             return new FinishedRun(telemetry);
         }
-        if (run.usesReferences()) {
-            telemetry.usesReferences(references);
-        }
         Path state = context.state();
         Network network = context.own(CentralGenerator.network(run));
         InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
         initial.assignTo(network.parameters(), SHAPE_FLAGS);
-        CentralGenerator generator = CentralGenerator.of(run, network, initial.origin(), references);
+        CentralGenerator generator = CentralGenerator.of(run, network, initial.origin());
         context.own(generator.masks().storeIn(state));
         TrainingIdentity identity = TrainingIdentity.of(run, NAME)
                 .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
@@ -155,9 +147,7 @@ public final class GeneratorWorker implements WorkerRole {
 
     /** Validates the settings up front: they are immutable, and sites review a run as soon as it is announced. */
     private RunSettings newRun() {
-        RunSettings requested = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
-        references = References.forNewRun(requested, properties.referenceFolder());
-        RunSettings run = references.pinnedIn(requested);
+        RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
         if (properties.initialWeights() != null) {
             try (Network network = CentralGenerator.network(run)) {

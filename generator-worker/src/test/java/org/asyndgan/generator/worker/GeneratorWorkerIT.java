@@ -116,17 +116,16 @@ class GeneratorWorkerIT {
         }
 
         List<String> lines = new ArrayList<>();
-        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, Optional.empty(), false, lines::add);
+        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add);
         assertThat(String.join("\n", lines))
                 .contains("steps 0 to 4", "4 folded", "0 lost")
                 .endsWith("equal at every step.");
 
         deleteFirstGradient();
-        assertThatThrownBy(() ->
-                        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, Optional.empty(), false, lines::add))
+        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add))
                 .hasMessageContainingAll("ADG-326", "0 to 2", "--from-snapshot");
         lines.clear();
-        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, Optional.empty(), true, lines::add);
+        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, true, lines::add);
         assertThat(String.join("\n", lines)).contains("steps 2 to 4").doesNotContain("every step");
     }
 
@@ -153,8 +152,7 @@ class GeneratorWorkerIT {
                 generator("one", Map.of("asyndgan.generator.without", "north,south", "asyndgan.threads", 2), Map.of()),
                 Worker.DONE);
 
-        assertThatThrownBy(() ->
-                        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, Optional.empty(), false, line -> {}))
+        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, line -> {}))
                 .hasMessageContainingAll("cannot be verified bit for bit", "2 threads", "Steps 0 to", "ADG-324");
     }
 

@@ -52,9 +52,6 @@ public enum ErrorCode {
     DATA_WARNINGS(220),
     DATASET_JSON_INVALID(221),
     STYLE_WITHOUT_CHANNEL(223),
-    REFERENCE_INVALID(224),
-    REFERENCE_MISFIT(225),
-    REFERENCE_CHANGED(226),
     PROFILE_INVALID(229),
 
     // Snapshots, replay and audits

@@ -19,7 +19,6 @@ import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.reference.TissueBands;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
@@ -52,7 +51,6 @@ public record RunSettings(
         @Help("Maximum age of a gradient in steps, and three times the batches in flight; 0 grows with the sites")
                 int maxStaleness,
         ImageSettings image,
-        ReferenceSettings reference,
         GeneratorSettings generator,
         DiscriminatorSettings discriminator,
         SegmentationSettings segmentation) {
@@ -137,31 +135,9 @@ public record RunSettings(
         return image.labels().size() + (image.body() ? 1 : 0);
     }
 
-    /** The number of classes in paintings and class statistics: K, followed by the tissue bands if there are references. */
-    public int paintedClasses() {
-        return classes() + (usesReferences() ? TissueBands.COUNT : 0);
-    }
-
     /** The number of image channels C. */
     public int channels() {
         return image.channels().size();
-    }
-
-    /** Whether the generator takes its anatomy from reference scans. */
-    public boolean usesReferences() {
-        return !reference.checksum().isEmpty();
-    }
-
-    /** The index of the channel that the reference scans resemble; throws {@link IllegalArgumentException} if none. */
-    public int referenceChannel() {
-        List<String> names = Modality.names(image.modalities());
-        for (int c = 0; c < names.size(); c++) {
-            if (names.get(c).equalsIgnoreCase(reference.channel())) {
-                return c;
-            }
-        }
-        throw new IllegalArgumentException("reference.channel " + reference.channel()
-                + " is not a channel of the run; choose one of " + String.join(", ", names));
     }
 
     /** Whether the channels are the red, green and blue of a picture. */
@@ -255,7 +231,7 @@ public record RunSettings(
         return generator
                 .kind()
                 .architecture(
-                        paintedClasses(),
+                        classes(),
                         generator.siteCode(),
                         channels(),
                         generator.width(),
@@ -298,11 +274,6 @@ public record RunSettings(
     public void requireNetworksFit() {
         requireSideFits("image.size", dataset().imageSize());
         requireSideFits("image.patch", patchSize());
-        if (usesReferences()) {
-            require(image.body(), "Reference scans need image.body");
-            requireRange("The number of classes and tissue bands", paintedClasses(), 2, LabelMap.MAX_CLASSES);
-            referenceChannel();
-        }
     }
 
     private void requireSideFits(String path, int size) {
@@ -422,17 +393,6 @@ public record RunSettings(
         public double sourcePixels() {
             int scaledSide = fit == Fit.RESIZE ? size : loadSize;
             return spacing > 0 ? spacing : sourceSize > 0 && scaledSide > 0 ? (double) sourceSize / scaledSide : 1;
-        }
-    }
-
-    /** Identifies the centre's reference scans. Both settings are empty in a run without them. */
-    public record ReferenceSettings(
-            @Help("Channel that the scans in --reference resemble") String channel,
-            @Help("SHA-256 of the reference scans' voxels and spacings") String checksum) {
-
-        public ReferenceSettings {
-            require(channel.matches("[\\w+.*-]{0,40}"), "reference.channel must be the name of a channel, such as T1");
-            require(checksum.matches("([0-9a-f]{64})?"), "reference.checksum must be empty or a SHA-256 hash");
         }
     }
 

@@ -26,7 +26,6 @@ import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -84,7 +83,6 @@ public final class AuditCommand implements Runnable {
         RunFolder folder = RunFolder.existing(runs, name);
         LocalData data = LocalData.of(folder);
         PrintWriter out = spec.commandLine().getOut();
-        References references = References.of(folder.run(), folder.local().referenceFolder());
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
         Map<SiteFolder, SiteDataset> datasets = new LinkedHashMap<>();
         for (SiteFolder site : data.sites()) {
@@ -103,7 +101,7 @@ public final class AuditCommand implements Runnable {
             SiteDataset images = datasets.get(site);
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, references, images, secret, run -> load(folder, data, site, run));
+                PrivacyAudit audit = attack(folder, images, secret, run -> load(folder, data, site, run));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(Hits.table(audit.other()).markdown());
@@ -158,11 +156,7 @@ public final class AuditCommand implements Runnable {
     }
 
     private PrivacyAudit attack(
-            RunFolder folder,
-            References references,
-            SiteDataset images,
-            byte[] secret,
-            Function<RunSettings, SiteDataset> loader) {
+            RunFolder folder, SiteDataset images, byte[] secret, Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
 
@@ -177,7 +171,6 @@ public final class AuditCommand implements Runnable {
                             .tensor(Snapshot.WEIGHTS));
             var site = new AuditedSite(
                     run,
-                    references,
                     images,
                     images.testSamples(),
                     local.hasDifferentialPrivacy(),

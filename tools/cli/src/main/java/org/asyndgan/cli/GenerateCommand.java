@@ -18,7 +18,6 @@ import org.asyndgan.generator.algorithm.dataset.FurtherCases;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.MaskFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -81,9 +80,6 @@ public final class GenerateCommand implements Runnable {
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
-    @Option(names = "--reference", paramLabel = "DIR", description = "The run's reference scans, if it had any.")
-    private Optional<Path> reference = Optional.empty();
-
     @Option(names = "--seed", paramLabel = "N", description = "Repeats an earlier result (default: random).")
     private long seed = new SplittableRandom().nextInt(Integer.MAX_VALUE);
 
@@ -96,7 +92,6 @@ public final class GenerateCommand implements Runnable {
         folder.requireNew();
         RunSettings run = file.run();
         run.generatorMemory(1).require();
-        References references = References.of(run, reference);
         var further = new FurtherCases(file, style.map(file::style), new Seed(seed).at("generate"));
         try (Screen screen = Screen.open();
                 Network network = CentralGenerator.network(run);
@@ -112,7 +107,7 @@ public final class GenerateCommand implements Runnable {
             }
             screen.stage("Generating the images");
             StateDictionary.assign(network.parameters(), file.weights().tensors());
-            render(further, planned, CaseRenderer.of(run, references, network), samples, screen);
+            render(further, planned, CaseRenderer.of(run, network), samples, screen);
             screen.stage("Writing the data set");
             folder.write(samples, run.with("generator.realMasks", masks.isPresent()), List.of(), appendix());
             screen.note("The data set is in " + folder.path() + "; to train nnU-Net on it:");

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
             "  ./asyndgan generator --kit kits/generator --run nuclei --image-size 128",
             "  ./asyndgan generator --kit kits/generator --run nuclei --without mercy"
         })
-@MainOptions({"--kit", "--run", "--run-file", "--without", "--reference", "--state", "--steps", "--mode"})
+@MainOptions({"--kit", "--run", "--run-file", "--without", "--state", "--steps", "--mode"})
 public final class GeneratorCommand implements Callable<Integer> {
 
     @Mixin

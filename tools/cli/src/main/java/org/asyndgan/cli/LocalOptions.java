@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import org.asyndgan.cli.plan.ComputeThreads;
 import org.asyndgan.cli.plan.LocalData;
-import org.asyndgan.cli.plan.LocalReferences;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunDisk;
 import org.asyndgan.cli.plan.RunFolder;
@@ -18,7 +17,6 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.LivePage;
 import org.asyndgan.cli.run.LocalRun;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
@@ -101,10 +99,6 @@ final class LocalOptions {
                 return 0;
             }
             screen.stage("Reading the images in " + (resume ? folder.data() : data));
-            if (resume) {
-                // Fails here, before any worker starts, if the scans have changed.
-                References.of(folder.run(), folder.local().referenceFolder());
-            }
             LocalData images = resume ? LocalData.of(folder) : prepare(requested, plan, folder, screen);
             LogFile.at(folder.log("command"));
             Engine.useThreads(ComputeThreads.settle(
@@ -120,11 +114,7 @@ final class LocalOptions {
                     LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
             screen.show(data.inspection(), warnings.accepted());
-            RunSettings settled = RunFlags.checked(plan.settle(requested, data, screen::note));
-            LocalSettings local = plan.local();
-            RunSettings run = LocalReferences.read(
-                            settled, local.referenceFolder(), data.folder(), local.withholdsStatistics(), screen::note)
-                    .pinnedIn(settled);
+            RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
             if (data.summary().profile().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
                 // Loading fails if a label value or a channel does not fit the run.

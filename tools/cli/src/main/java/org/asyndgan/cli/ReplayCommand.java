@@ -1,9 +1,7 @@
 package org.asyndgan.cli;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.cli.plan.ComputeThreads;
 import org.asyndgan.cli.plan.RunFolder;
@@ -49,9 +47,6 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "The run's initial weights, if they are not in --state.")
     private String initialWeights;
 
-    @Option(names = "--reference", paramLabel = "DIR", description = "The run's reference scans, if it has any.")
-    private Optional<Path> reference = Optional.empty();
-
     @Mixin
     private final WorkerFlags flags = WorkerFlags.of();
 
@@ -62,12 +57,11 @@ public final class ReplayCommand implements Callable<Integer> {
             GeneratorReplay.run(
                     flags.arguments(),
                     initialWeights,
-                    reference,
                     fromSnapshot,
                     spec.commandLine().getOut()::println);
             return 0;
         }
-        if (flags.isGiven(ComputeThreads.PROPERTY) || initialWeights != null || reference.isPresent()) {
+        if (flags.isGiven(ComputeThreads.PROPERTY) || initialWeights != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name

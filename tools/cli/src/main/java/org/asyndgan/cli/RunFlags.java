@@ -54,7 +54,6 @@ public final class RunFlags {
             "image.regions",
             "image.sliceSpacing",
             "image.sourceSize",
-            "reference.checksum",
             "generator.averaging",
             "segmentation.depth");
 
@@ -80,7 +79,6 @@ public final class RunFlags {
         this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
-        shownDefaults.put("reference.channel", "T1 if there is one, else the first");
     }
 
     /** Shows {@code text} in the help in place of the default value of the given settings. */

@@ -1,11 +1,8 @@
 package org.asyndgan.cli;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
-import org.asyndgan.cli.plan.LocalSettings;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.runtime.InitialWeights;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,16 +18,7 @@ import picocli.CommandLine.Option;
                     + " background. A fifth of the patients is held out for testing, unless the data defines a split."
         },
         footer = "  ./asyndgan train --data /data/nuclei --run first")
-@MainOptions({
-    "--data",
-    "--run",
-    "--hours",
-    "--reference",
-    "--resume",
-    "--label-map",
-    "--accept",
-    "--no-baselines",
-    "--privacy-epsilon"
+@MainOptions({"--data", "--run", "--hours", "--resume", "--label-map", "--accept", "--no-baselines", "--privacy-epsilon"
 })
 public final class TrainCommand implements Callable<Integer> {
 
@@ -50,9 +38,6 @@ public final class TrainCommand implements Callable<Integer> {
             description = "Initial weights of the generator, from the export command (default: random).")
     private Path initialWeights;
 
-    @Option(names = "--reference", paramLabel = "DIR", description = References.HELP)
-    private Optional<Path> reference = Optional.empty();
-
     @Mixin
     private final LocalOptions options = new LocalOptions();
 
@@ -71,8 +56,6 @@ public final class TrainCommand implements Callable<Integer> {
                     "asyndgan.generator.initial-weights",
                     initialWeights.toAbsolutePath().toString());
         }
-        reference.ifPresent(folder -> options.properties.put(
-                LocalSettings.REFERENCE, folder.toAbsolutePath().normalize().toString()));
         return options.execute(flags.given(), data, hours == null ? OptionalDouble.empty() : OptionalDouble.of(hours));
     }
 }

@@ -30,7 +30,6 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -441,7 +440,7 @@ class SiteProfilesTest {
             }
         };
         try (Network network = CentralGenerator.network(run)) {
-            var generator = CentralGenerator.of(run, network, Optional.empty(), References.NONE);
+            var generator = CentralGenerator.of(run, network, Optional.empty());
             new InProcessRun(
                             generator,
                             sites.stream().map(LocalSite::discriminator).toList(),

@@ -32,7 +32,6 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Unlabelled;
-import org.asyndgan.imaging.reference.TissueBands;
 import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
@@ -105,11 +104,11 @@ public final class SharedMasks {
         }
     }
 
-    private SharedMasks(SharedMasks masks, SiteDataset dataset, ClassStatistics statistics) {
+    private SharedMasks(SharedMasks masks, ClassStatistics statistics) {
         this.run = masks.run;
         this.usesMixedBackground = masks.usesMixedBackground;
         this.site = masks.site;
-        this.dataset = dataset;
+        this.dataset = masks.dataset;
         this.views.putAll(masks.views);
         this.statistics = statistics;
         this.pixels = masks.pixels;
@@ -188,39 +187,29 @@ public final class SharedMasks {
 
     /** Returns a copy that does not tell which slices form a volume. */
     public SharedMasks withoutSliceOrder() {
-        SharedMasks copy = new SharedMasks(this, dataset, statistics);
+        SharedMasks copy = new SharedMasks(this, statistics);
         copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), view.patch(), Optional.empty()));
         return copy;
     }
 
     /** Returns a copy whose manifest also has the class statistics, if the run's generator uses them. */
     public SharedMasks withStatistics(RunSettings run) {
-        return withStatistics(run, dataset);
-    }
-
-    /** Measures the statistics on {@code measured}: the same images, whose masks may have bodies that are not shared. */
-    public SharedMasks withStatistics(RunSettings run, SiteDataset measured) {
         if (!run.generatorNetwork().paints()) {
             return this;
         }
-        return new SharedMasks(this, dataset, new SharedMasks(this, measured, statistics).measure(run));
+        return new SharedMasks(this, measure(run));
     }
 
     /** Measures the crops that the discriminator sees, without publishing anything. */
     public ClassStatistics measure(RunSettings run) {
         List<List<String>> ids = idsOfCases();
-        var estimator = new StatisticsEstimator(run.paintedClasses(), run.channels());
+        var estimator = new StatisticsEstimator(run.classes(), run.channels());
         for (List<Integer> images : dataset.imagesByPatient()) {
             List<MaskUse> uses = images.stream()
                     .flatMap(image -> ids.get(image).stream())
                     .map(id -> new MaskUse(id, 0))
                     .toList();
-            if (run.usesReferences()) {
-                var bands = new TissueBands(uses.stream().map(this::sample), run.referenceChannel());
-                estimator.addPatient(() -> uses.stream().map(this::sample).map(bands::divide));
-            } else {
-                estimator.addPatient(() -> uses.stream().map(this::sample));
-            }
+            estimator.addPatient(() -> uses.stream().map(this::sample));
         }
         return estimator.estimate(dataset::hasChannel);
     }

@@ -24,7 +24,6 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.LabelMap;
@@ -70,7 +69,6 @@ public final class CentralGenerator {
     private final Network network;
     private final Optimizer optimizer;
     private final Optional<WeightsOrigin> initialOrigin;
-    private final References references;
     private final MaskLibrary masks;
     private final ActivationCache passes;
     private final WeightVersions versions = new WeightVersions();
@@ -84,17 +82,12 @@ public final class CentralGenerator {
 
     /** The network must have the inputs and outputs of the run's {@link GeneratorArchitecture}. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
-        this(run, network, optimizer, Optional.empty(), References.NONE);
+        this(run, network, optimizer, Optional.empty());
     }
 
     public CentralGenerator(
-            RunSettings run,
-            Network network,
-            Optimizer optimizer,
-            Optional<WeightsOrigin> initialOrigin,
-            References references) {
+            RunSettings run, Network network, Optimizer optimizer, Optional<WeightsOrigin> initialOrigin) {
         this.initialOrigin = initialOrigin;
-        this.references = references;
         this.run = run;
         this.network = network;
         this.optimizer = optimizer;
@@ -107,7 +100,7 @@ public final class CentralGenerator {
     }
 
     public static CentralGenerator of(RunSettings run, Network network) {
-        return of(run, network, Optional.empty(), References.NONE);
+        return of(run, network, Optional.empty());
     }
 
     /**
@@ -115,10 +108,8 @@ public final class CentralGenerator {
      *
      * @param initialOrigin provenance of the network's weights; empty if they are random
      */
-    public static CentralGenerator of(
-            RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin, References references) {
-        return new CentralGenerator(
-                run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin, references);
+    public static CentralGenerator of(RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin) {
+        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin);
     }
 
     /** The run's network, initialised from its seed. The caller closes it. */
@@ -152,14 +143,6 @@ public final class CentralGenerator {
         penalties.keySet().retainAll(foldable);
         distillation.update(state, average);
         return record.withChecksum(checksum());
-    }
-
-    /** Fails with ADG-225 if the run's reference scans do not fit the members' masks, or cannot be painted. */
-    public void requireReferencesFit() {
-        Map<String, List<LabelMap>> masksBySite = new TreeMap<>();
-        members().keySet().forEach(site -> masksBySite.put(site.slug(), masks.all(List.of(site))));
-        references.requireFit(run, masksBySite);
-        references.requireBands(run, state.usableStatistics());
     }
 
     private void descend(FoldStep step) {
@@ -275,13 +258,9 @@ public final class CentralGenerator {
     }
 
     private GeneratorInput patches(List<MaskUse> uses, SiteId site, long[] seeds) {
-        List<LabelMap> filled = IntStream.range(0, uses.size())
-                .mapToObj(row -> masks.patch(
-                        site,
-                        uses.get(row),
-                        whole -> references.fill(whole, masks.hasBodies(site), new Seed(seeds[row]))))
-                .toList();
-        return GeneratorInput.of(run, filled, site, style(site).painter(), seeds);
+        List<LabelMap> patches =
+                uses.stream().map(use -> masks.patch(site, use)).toList();
+        return GeneratorInput.of(run, patches, site, style(site).painter(), seeds);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
@@ -299,11 +278,8 @@ public final class CentralGenerator {
     public FloatTensor sample(List<LabelMap> labels, SiteId style, long[] noise) {
         passes.begin(List.of());
         network.parameters().assign(average);
-        List<LabelMap> filled = IntStream.range(0, labels.size())
-                .mapToObj(row -> references.fill(labels.get(row), masks.hasBodies(style), new Seed(noise[row])))
-                .toList();
         return network.forward(
-                        GeneratorInput.of(run, filled, style, style(style).painter(), noise)
+                        GeneratorInput.of(run, labels, style, style(style).painter(), noise)
                                 .tensors(),
                         noise)
                 .get(IMAGE);
@@ -313,7 +289,7 @@ public final class CentralGenerator {
     public CaseRenderer renderer() {
         passes.begin(List.of());
         network.parameters().assign(average);
-        return CaseRenderer.of(run, references, network);
+        return CaseRenderer.of(run, network);
     }
 
     /** The averaged weights, with their provenance. */

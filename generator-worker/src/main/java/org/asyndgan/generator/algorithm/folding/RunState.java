@@ -89,12 +89,10 @@ public record RunState(
     /**
      * Returns the painter of a site's style. What the site has not published comes from the largest site that has.
      * Class 0 is air at sites that share body masks and includes the patient at others, so the two groups do not mix.
-     * With reference scans, it is air at all sites.
      */
     Painter painter(RunSettings run, SiteId style, boolean sharesBodies) {
-        boolean isBackgroundAir = sharesBodies || run.usesReferences();
         ClassStatistics fallback = usableStatistics().stream()
-                .filter(other -> !run.image().body() || other.hasClass(BodyMask.BODY) == isBackgroundAir)
+                .filter(other -> !run.image().body() || other.hasClass(BodyMask.BODY) == sharesBodies)
                 .reduce(ClassStatistics.NONE, ClassStatistics::completedBy);
         ClassStatistics own = members.containsKey(style) ? members.get(style).statistics() : ClassStatistics.NONE;
         return new Painter(run.channels(), own, fallback);

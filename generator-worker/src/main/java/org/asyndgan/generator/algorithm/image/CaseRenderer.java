@@ -15,17 +15,17 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 
 /**
- * Generates the whole images of a case. All its slices have one appearance, continuous noise and one reference scan.
+ * Generates the whole images of a case. All its slices have one appearance and continuous noise.
  *
  * @param images makes the image of one slice, [1, C, H, W] in [-1, 1]
  */
-public record CaseRenderer(RunSettings run, References references, Function<Condition, FloatTensor> images) {
+public record CaseRenderer(RunSettings run, Function<Condition, FloatTensor> images) {
 
     /** Returns a renderer that uses the weights that the generator network has at the time of each slice. */
-    public static CaseRenderer of(RunSettings run, References references, Network network) {
-        return new CaseRenderer(run, references, condition -> network.forward(
-                        run.generatorNetwork().inputs(condition), condition.seed())
-                .get(GeneratorArchitecture.IMAGE));
+    public static CaseRenderer of(RunSettings run, Network network) {
+        return new CaseRenderer(
+                run, condition -> network.forward(run.generatorNetwork().inputs(condition), condition.seed())
+                        .get(GeneratorArchitecture.IMAGE));
     }
 
     /**
@@ -36,15 +36,13 @@ public record CaseRenderer(RunSettings run, References references, Function<Cond
     public List<TrainingSample> render(CaseMask mask, Style style, Seed seed) {
         boolean dropsBody = run.image().body() && !style.hasBodies();
         CaseMask shown = dropsBody ? mask.map(slice -> BodyMask.withheld(BodyMask.removed(slice))) : mask;
-        CaseMask filled = references.fill(shown, style.hasBodies(), seed);
-        boolean isBackgroundAir = style.hasBodies() || run.usesReferences();
         return new LazyList<>(mask.depth(), z -> {
-            LabelMap painted = filled.slice(z);
+            LabelMap painted = shown.slice(z);
             FloatTensor image = images.apply(
                             GeneratorInput.condition(run, painted, style.site(), style.painter(), seed.value(), z))
                     .row(0);
             return new TrainingSample(
-                    isBackgroundAir ? BodyMask.withCleanBackground(image, painted) : image,
+                    style.hasBodies() ? BodyMask.withCleanBackground(image, painted) : image,
                     run.image().body() ? BodyMask.removed(mask.slice(z)) : mask.slice(z));
         });
     }

@@ -22,7 +22,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
     /**
      * Returns the input for a batch, with paintings if the run's generator takes them.
      *
-     * @param masks with the run's {@linkplain RunSettings#paintedClasses painted classes}
+     * @param masks with the run's classes
      * @param style the site whose style the images should have
      * @param painter of that site
      * @param seeds one per mask
@@ -47,8 +47,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
         }
         // Textures grow with the image, as far as a patch can still show them.
         int extent = Math.min(run.image().size(), 2 * run.patchSize());
-        Painter.Painting painting =
-                painter.paint(labels, run.classes(), new Seed(seed), extent, z * run.sliceDistance());
+        Painter.Painting painting = painter.paint(labels, new Seed(seed), extent, z * run.sliceDistance());
         return new Condition(
                 mask, asRow(painting.image()), asRow(painting.noise()), painter::isMeasured, siteCode, seed);
     }

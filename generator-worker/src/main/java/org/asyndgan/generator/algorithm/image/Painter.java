@@ -32,9 +32,6 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     /** The part of a texture's mean over its class that is removed. The rest is the variation between slices. */
     private static final double CENTRING = 0.8;
 
-    /** Scales the texture of tissue bands, which at full strength hides the anatomy. */
-    private static final double BAND_TEXTURE = 0.5;
-
     /** The standard deviation of a class without statistics. */
     private static final float PRIOR_DEVIATION = 0.1f;
 
@@ -57,12 +54,9 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
         return own.find(classIndex, channel).isPresent();
     }
 
-    /**
-     * Paints a mask whose classes from {@code firstBand} on are tissue bands. The bands vary together, like one class,
-     * and the borders between them are not softened, which would erase sulci.
-     */
-    public Painting paint(LabelMap mask, int firstBand, Seed seed) {
-        return paint(mask, firstBand, seed, Math.max(mask.height(), mask.width()), 0);
+    /** Paints a picture. */
+    public Painting paint(LabelMap mask, Seed seed) {
+        return paint(mask, seed, Math.max(mask.height(), mask.width()), 0);
     }
 
     /**
@@ -71,12 +65,12 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
      * @param extent the length in pixels to which the sizes of textures are relative; equal for patches and whole slices
      * @param depth the distance from the volume's first slice, in pixels
      */
-    public Painting paint(LabelMap mask, int firstBand, Seed seed, int extent, double depth) {
+    public Painting paint(LabelMap mask, Seed seed, int extent, double depth) {
         var field = new RandomField(
                 mask.height(), mask.width(), extent, depth, seed.at("noise").random());
         // Unlike SplittableRandom's, these normal variates are the same in every JDK.
         Random random = new Random(seed.at("appearance").value());
-        FloatTensor softMask = soften(mask, firstBand, field);
+        FloatTensor softMask = soften(mask, field);
         List<float[]> textures = Stream.generate(field::texture).limit(channels).toList();
         List<float[]> grains = Stream.generate(field::grain).limit(channels).toList();
         double[] common = factors(random);
@@ -87,18 +81,14 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
                     .filter(p -> weights.at(p) > 0)
                     .toArray();
             // Each class reads the textures at its own shift, so that they do not continue across its border.
-            int[] sources = k >= firstBand
-                    ? pixels
-                    : Arrays.stream(pixels).map(field.shift()).toArray();
-            double[] specific =
-                    factors(k >= firstBand ? new Random(seed.at("bands").value()) : random);
-            double gain = k >= firstBand ? BAND_TEXTURE : 1;
+            int[] sources = Arrays.stream(pixels).map(field.shift()).toArray();
+            double[] specific = factors(random);
             for (int c = 0; c < channels && pixels.length > 0; c++) {
                 Entry entry = entry(k, c);
                 double mean = entry.mean() + dot(entry.common(), common) + dot(entry.specific(), specific);
                 double[] texture = texture(entry, textures, grains, sources);
                 for (int i = 0; i < pixels.length; i++) {
-                    image[c * mask.size() + pixels[i]] += (float) (weights.at(pixels[i]) * (mean + gain * texture[i]));
+                    image[c * mask.size() + pixels[i]] += (float) (weights.at(pixels[i]) * (mean + texture[i]));
                 }
             }
         }
@@ -145,8 +135,8 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     }
 
     /** Blurs and displaces the borders, because a real annotation never follows an edge exactly. */
-    private static FloatTensor soften(LabelMap mask, int firstBand, RandomField field) {
-        float[] weights = blur(mask, firstBand);
+    private static FloatTensor soften(LabelMap mask, RandomField field) {
+        float[] weights = blur(mask);
         float[] jitter = field.smooth(BORDER_SCALE);
         List<IntUnaryOperator> shifts =
                 Stream.generate(field::shift).limit(mask.classes()).toList();
@@ -168,7 +158,7 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
         return FloatTensor.adopt(weights, mask.classes(), mask.height(), mask.width());
     }
 
-    private static float[] blur(LabelMap mask, int firstBand) {
+    private static float[] blur(LabelMap mask) {
         int width = mask.width();
         float[] weights = new float[mask.classes() * mask.size()];
         for (int p = 0; p < mask.size(); p++) {
@@ -177,8 +167,7 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
             int column = p % width;
             for (int y = Math.max(0, row - 1); y < Math.min(mask.height(), row + 2); y++) {
                 for (int x = Math.max(0, column - 1); x < Math.min(width, column + 2); x++) {
-                    int neighbour = mask.at(y * width + x);
-                    int k = Math.min(neighbour, mask.at(p)) >= firstBand ? mask.at(p) : neighbour;
+                    int k = mask.at(y * width + x);
                     weights[k * mask.size() + p] += BORDER_BLUR / 9;
                 }
             }

@@ -5,6 +5,6 @@ import org.asyndgan.protocol.SiteId;
 /**
  * What the generator needs to imitate one site.
  *
- * @param hasBodies whether its site shares bodies; without them or reference scans, class 0 includes the patient
+ * @param hasBodies whether its site shares bodies; without them, class 0 includes the patient
  */
 public record Style(SiteId site, Painter painter, boolean hasBodies) {}

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
@@ -206,11 +205,10 @@ public final class MaskLibrary {
                 .toList();
     }
 
-    /** Returns the patch that a site trains on, turned as in this use, after {@code fill} has changed the whole mask. */
-    public LabelMap patch(SiteId site, MaskUse use, UnaryOperator<LabelMap> fill) {
+    /** Returns the patch that a site trains on, turned as in this use. */
+    public LabelMap patch(SiteId site, MaskUse use) {
         int slot = of(site).inUse[indexOf(site, use)];
-        return new Dihedral(use.flip())
-                .of(header(slot).patch().of(fill.apply(packed(slot).unpack())));
+        return new Dihedral(use.flip()).of(header(slot).patch().of(packed(slot).unpack()));
     }
 
     /** Returns the position of a mask among those of its site. */

@@ -21,9 +21,9 @@ class PainterTest {
 
     @Test
     void dependsOnlyOnTheSeed() {
-        assertThat(painter(0.1f).paint(HALVES, 3, new Seed(1)))
-                .isEqualTo(painter(0.1f).paint(HALVES, 3, new Seed(1)))
-                .isNotEqualTo(painter(0.1f).paint(HALVES, 3, new Seed(2)));
+        assertThat(painter(0.1f).paint(HALVES, new Seed(1)))
+                .isEqualTo(painter(0.1f).paint(HALVES, new Seed(1)))
+                .isNotEqualTo(painter(0.1f).paint(HALVES, new Seed(2)));
     }
 
     @Test
@@ -48,8 +48,7 @@ class PainterTest {
     void usesTheFallbackAndThenANeutralPrior() {
         var borrowing = new Painter(2, ClassStatistics.NONE, painter(0.1f).own());
 
-        assertThat(borrowing.paint(HALVES, 3, new Seed(1)))
-                .isEqualTo(painter(0.1f).paint(HALVES, 3, new Seed(1)));
+        assertThat(borrowing.paint(HALVES, new Seed(1))).isEqualTo(painter(0.1f).paint(HALVES, new Seed(1)));
         assertThat(borrowing.isMeasured(1, 0)).isFalse();
         assertThat(measure(Painter.neutral(2), 16, 10).find(1, 0).orElseThrow().mean())
                 .isCloseTo(0, within(0.01f));
@@ -57,7 +56,7 @@ class PainterTest {
 
     @Test
     void softensOnlyThePixelsAtABorderAndUnevenly() {
-        FloatTensor image = painter(0).paint(HALVES, 3, new Seed(1)).image();
+        FloatTensor image = painter(0).paint(HALVES, new Seed(1)).image();
 
         assertThat(image.at(14)).isEqualTo(-0.5f);
         assertThat(image.at(17)).isEqualTo(image.at(31));
@@ -65,16 +64,8 @@ class PainterTest {
     }
 
     @Test
-    void keepsTheBordersBetweenTissueBandsSharp() {
-        FloatTensor image = painter(0).paint(HALVES, 0, new Seed(1)).image();
-
-        assertThat(image.at(15)).isEqualTo(-0.5f);
-        assertThat(image.at(16)).isEqualTo(image.at(31));
-    }
-
-    @Test
     void clipsToTheRangeOfImages() {
-        FloatTensor image = painter(0.5f).paint(HALVES, 3, new Seed(1)).image();
+        FloatTensor image = painter(0.5f).paint(HALVES, new Seed(1)).image();
 
         assertThat(IntStream.range(0, image.size())
                         .mapToDouble(i -> Math.abs(image.at(i)))
@@ -86,7 +77,7 @@ class PainterTest {
         LabelMap mask = LabelMap.generate(side, side, 3, p -> 1);
         var measured = new StatisticsEstimator(3, 2);
         for (int i = 0; i < paintings; i++) {
-            var sample = new TrainingSample(painter.paint(mask, 3, new Seed(i)).image(), mask);
+            var sample = new TrainingSample(painter.paint(mask, new Seed(i)).image(), mask);
             measured.addPatient(() -> Stream.of(sample));
         }
         return measured.estimate(channel -> true);

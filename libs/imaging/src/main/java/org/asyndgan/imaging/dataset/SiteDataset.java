@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
@@ -42,7 +41,6 @@ import org.asyndgan.imaging.image.Unlabelled;
 public final class SiteDataset {
 
     private static final int SAMPLED_SLICES = 300;
-    private static final int SAMPLED_CASES = 6;
 
     private final String site;
     private final DatasetSettings settings;
@@ -176,20 +174,6 @@ public final class SiteDataset {
             coverage = coverage.plus(new ScanBody(scan).coverage());
         }
         return coverage;
-    }
-
-    /** Returns the masks of a few evenly spaced training cases, with their bodies, without loading the site. */
-    public static List<LabelMap> sampleMasks(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
-        LabelReader reading = LabelReader.of(folder);
-        SplittableRandom random = new SplittableRandom(0);
-        List<LabelMap> masks = new ArrayList<>();
-        for (CaseFiles file : EvenlySpaced.of(folder.cases(Split.TRAIN), SAMPLED_CASES)) {
-            LoadedCase loaded = LoadedCase.read(folder, file, reading, settings.plane());
-            for (WorkingCase slice : WorkingCase.of(loaded, classes, settings, new ScanBody(loaded.scan()))) {
-                masks.add(slice.labels(Crop.random(slice.height(), slice.width(), settings.imageSize(), random)));
-            }
-        }
-        return masks;
     }
 
     public String site() {

@@ -29,7 +29,7 @@ record ManifestCodec(SiteId site, RunSettings run) implements Codec<SiteManifest
     @Override
     public SiteManifest decode(ManifestMessage message) {
         ClassStatistics statistics = Fields.decode(message.getStatistics());
-        statistics.requireShape(run.paintedClasses(), run.channels());
+        statistics.requireShape(run.classes(), run.channels());
         return new SiteManifest(
                 site,
                 Fields.name("session", message.getSession()),
@@ -44,7 +44,7 @@ record ManifestCodec(SiteId site, RunSettings run) implements Codec<SiteManifest
     /** An entry of the statistics has 2 + 3 C floats. Its indices and lengths take less than three more. */
     @Override
     public long payloadBytes() {
-        return (long) run.paintedClasses() * run.channels() * (5 + 3L * run.channels()) * Float.BYTES;
+        return (long) run.classes() * run.channels() * (5 + 3L * run.channels()) * Float.BYTES;
     }
 
     @Override

@@ -1,15 +1,11 @@
 package org.asyndgan.cli.attack;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -28,7 +24,6 @@ import org.asyndgan.protocol.SharedMask;
  */
 public record AuditedSite(
         RunSettings run,
-        References references,
         SiteDataset dataset,
         List<TrainingSample> heldOutImages,
         boolean hasDifferentialPrivacy,
@@ -53,14 +48,6 @@ public record AuditedSite(
                 labels,
                 masks.annotatedPatch(labels, sample.unlabelled(), new Seed(index)),
                 Optional.empty());
-    }
-
-    /** The whole mask of each shared or held-out patch. */
-    Map<LabelMap, SharedMask> masksByPatch() {
-        return Stream.concat(
-                        masks.all().stream(),
-                        IntStream.range(0, heldOut().size()).mapToObj(this::heldOutMask))
-                .collect(Collectors.toMap(SharedMask::patchLabels, mask -> mask, (first, equal) -> first));
     }
 
     /** Returns the first training samples as the discriminator saw them. */

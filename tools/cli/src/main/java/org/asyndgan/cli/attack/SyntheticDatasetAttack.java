@@ -1,25 +1,21 @@
 package org.asyndgan.cli.attack;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.generator.algorithm.image.Painter;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 
 /** Membership attacks on the final generator's images, measured on {@link RandomFeatures}. */
 final class SyntheticDatasetAttack {
@@ -31,8 +27,6 @@ final class SyntheticDatasetAttack {
     private final AuditedSite site;
     private final Network generator;
     private final Painter painter;
-    private final Map<LabelMap, SharedMask> masksByPatch;
-    private final boolean hasBodies;
     private final RandomFeatures features;
     private final SplittableRandom noise = new SplittableRandom(1);
 
@@ -41,9 +35,6 @@ final class SyntheticDatasetAttack {
         this.site = site;
         this.generator = generator;
         this.painter = painter;
-        this.masksByPatch = run.usesReferences() ? site.masksByPatch() : Map.of();
-        this.hasBodies =
-                run.image().body() && site.masks().all().stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));
         this.features = new RandomFeatures(run.channels(), run.classes());
     }
 
@@ -107,22 +98,9 @@ final class SyntheticDatasetAttack {
     FloatTensor generate(LabelMap mask) {
         long seed = noise.nextLong();
         NamedTensors inputs = GeneratorInput.of(
-                        site.run(),
-                        List.of(filled(mask, new Seed(seed))),
-                        site.masks().site(),
-                        painter,
-                        seed)
+                        site.run(), List.of(mask), site.masks().site(), painter, seed)
                 .tensors();
         return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
-    }
-
-    /** As in training, a reference is fitted to the whole mask before the patch is cut. */
-    private LabelMap filled(LabelMap patch, Seed seed) {
-        if (!site.run().usesReferences()) {
-            return patch;
-        }
-        SharedMask whole = masksByPatch.get(patch);
-        return whole.patch().of(site.references().fill(whole.labels(), hasBodies, seed));
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {

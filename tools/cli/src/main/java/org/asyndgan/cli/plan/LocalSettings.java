@@ -3,7 +3,6 @@ package org.asyndgan.cli.plan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -19,17 +18,10 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
     /** The property that turns differential privacy on. */
     public static final String EPSILON = "asyndgan.site.privacy-epsilon";
 
-    /** The property with the folder of reference scans. */
-    public static final String REFERENCE = "asyndgan.generator.reference";
-
     public LocalSettings {
         data = Path.of(data).toAbsolutePath().normalize().toString();
         labelMap = List.copyOf(labelMap);
         properties = Map.copyOf(properties);
-    }
-
-    public Optional<Path> referenceFolder() {
-        return Optional.ofNullable(properties.get(REFERENCE)).map(Path::of);
     }
 
     public boolean hasDifferentialPrivacy() {
@@ -39,11 +31,6 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
     /** Whether the sites keep their body masks, on request or because differential privacy would not cover them. */
     public boolean withholdsBody() {
         return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
-    }
-
-    /** Whether the sites keep their class statistics, for the same reasons. */
-    public boolean withholdsStatistics() {
-        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-statistics"));
     }
 
     public boolean withholdsSliceOrder() {

@@ -51,11 +51,10 @@ public record StepTimes(double generation, double generator, double discriminato
             DiscriminatorArchitecture architecture = run.discriminatorNetwork();
             int side = Math.max(SIDE, Math.max(run.sizeMultiple(), architecture.minSize()));
             LabelMap mask = stripes(run.classes(), side);
-            LabelMap painted = stripes(run.paintedClasses(), side);
             long[] seeds = new long[BATCH];
             Supplier<NamedTensors> inputs = () -> GeneratorInput.of(
                             run,
-                            Collections.nCopies(BATCH, painted),
+                            Collections.nCopies(BATCH, mask),
                             new SiteId("site"),
                             Painter.neutral(run.channels()),
                             seeds)

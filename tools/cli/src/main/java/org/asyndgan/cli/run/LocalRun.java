@@ -213,11 +213,7 @@ public final class LocalRun {
         }
         screen.note("Report: " + folder.report());
         screen.note("For more cases: ./asyndgan generate --cases 100 --out more --generator "
-                + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME)
-                + folder.local()
-                        .referenceFolder()
-                        .map(path -> " --reference " + path)
-                        .orElse(""));
+                + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME));
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
         screen.note(synthetic.nnUNet(synthetic.run()));
     }

@@ -56,9 +56,6 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         if (!subcommand.equals("live")) {
             command.add("--http-port=0");
         }
-        if (subcommand.equals("replay")) {
-            folder.local().referenceFolder().ifPresent(scans -> command.add("--reference=" + scans));
-        }
         folder.local().properties().forEach((name, value) -> {
             if (name.startsWith("asyndgan." + subcommand)
                     || !ROLE_PROPERTY.matcher(name).matches()) {

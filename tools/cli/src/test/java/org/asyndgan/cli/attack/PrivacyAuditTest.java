@@ -12,7 +12,6 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.image.Painter;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -202,7 +201,7 @@ class PrivacyAuditTest {
     private AuditedSite site() {
         byte[] secret = SimulatedSecret.of(1, new SiteId("mercy"));
         SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
-        return new AuditedSite(RUN, References.NONE, dataset(), NON_MEMBER_SAMPLES, false, masks, network);
+        return new AuditedSite(RUN, dataset(), NON_MEMBER_SAMPLES, false, masks, network);
     }
 
     private SiteDataset dataset() {

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -62,7 +61,7 @@ class ReconstructionTest {
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), samples);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
-        return new AuditedSite(RUN, References.NONE, dataset, List.of(phantom(-1)), false, masks, trained);
+        return new AuditedSite(RUN, dataset, List.of(phantom(-1)), false, masks, trained);
     }
 
     /** A disc on black, with bright and dark spots that its mask does not show. */

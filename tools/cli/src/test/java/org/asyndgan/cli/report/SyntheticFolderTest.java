@@ -78,14 +78,6 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void theCardStatesThatReferenceScansAreVisible() throws IOException {
-        String checksum = "ab".repeat(32);
-
-        assertThat(card(written(PICTURES.with("reference.checksum", checksum), 1)))
-                .contains("reference scans", checksum, "consent");
-    }
-
-    @Test
     void theCardGivesEachSitesSharesWithoutItsName() throws IOException {
         assertThat(card(written(PICTURES, 1)).replaceAll(" +", " "))
                 .contains("| 3 | 50.0 % | 25.0 % | 25.0 % | 50.0 % |");

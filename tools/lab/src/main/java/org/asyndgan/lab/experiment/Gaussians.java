@@ -11,7 +11,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -117,7 +116,7 @@ public final class Gaussians {
             sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
         }
         Network generator = GENERATOR.open(weights.at("generator").value());
-        try (InProcessTraining gan = new InProcessTraining(run, References.NONE, generator, sites, Map.of())) {
+        try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
                     .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))

@@ -3,7 +3,6 @@ package org.asyndgan.lab.experiment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
@@ -11,7 +10,6 @@ import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
@@ -43,13 +41,8 @@ public final class InProcessTraining implements AutoCloseable {
 
     /** Creates an instance that trains the run's networks, without differential privacy. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
-        this(run, References.NONE, data);
-    }
-
-    public InProcessTraining(RunSettings run, References references, List<SiteDataset> data) {
         this(
                 run,
-                references,
                 CentralGenerator.network(run),
                 data.stream().map(site -> LocalSite.of(run, site)).toList(),
                 Map.of());
@@ -57,22 +50,14 @@ public final class InProcessTraining implements AutoCloseable {
 
     /** Takes ownership of the generator and the sites, which are closed with this object. */
     public InProcessTraining(
-            RunSettings run,
-            References references,
-            Network generator,
-            List<LocalSite> sites,
-            Map<SiteId, CopyCheck> copyChecks) {
+            RunSettings run, Network generator, List<LocalSite> sites, Map<SiteId, CopyCheck> copyChecks) {
         this.run = run;
         this.generator = generator;
         this.sites = sites;
         this.copyChecks = copyChecks;
         List<SiteDiscriminator> discriminators =
                 sites.stream().map(LocalSite::discriminator).toList();
-        this.loops = new InProcessRun(
-                CentralGenerator.of(run, generator, Optional.empty(), references),
-                discriminators,
-                copyChecks,
-                new Recorder());
+        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new Recorder());
     }
 
     public void runTo(long step) {

@@ -11,7 +11,6 @@ import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Painter;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -30,7 +29,7 @@ final class PaintedDataset {
     private PaintedDataset() {}
 
     /** Returns the samples, quantised to 8 bits like generated ones. */
-    static List<TrainingSample> of(RunSettings run, References references, List<SiteDataset> sites) {
+    static List<TrainingSample> of(RunSettings run, List<SiteDataset> sites) {
         Map<SiteId, List<SharedMask>> masks = new TreeMap<>();
         Map<SiteId, ClassStatistics> statistics = new TreeMap<>();
         for (SiteDataset images : sites) {
@@ -47,9 +46,7 @@ final class PaintedDataset {
                 .orElseThrow();
         Seed seed = new Seed(run.seed()).at(TrainingSet.PAINTED);
         var renderer = new CaseRenderer(
-                run.with("generator.kind", GeneratorKind.REFINER),
-                references,
-                GeneratorArchitecture.Condition::painting);
+                run.with("generator.kind", GeneratorKind.REFINER), GeneratorArchitecture.Condition::painting);
         Map<SiteId, Style> styles = new TreeMap<>();
         masks.forEach((site, shared) -> {
             boolean hasBodies = run.image().body() && shared.stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));

@@ -14,7 +14,6 @@ import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.image.References;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -71,8 +70,7 @@ final class SyntheticSources {
                 .map(this::load)
                 .map(site -> settings.epsilon().isPresent() ? site.withoutBody() : site)
                 .toList();
-        return store(
-                TrainingSet.PAINTED, PaintedDataset.of(run, References.NONE, sites), List.of(), Map.of(), observer);
+        return store(TrainingSet.PAINTED, PaintedDataset.of(run, sites), List.of(), Map.of(), observer);
     }
 
     private StoredCase[] trainGan(String gan, String trial, ExperimentObserver observer) {
@@ -116,7 +114,7 @@ final class SyntheticSources {
         List<SiteDataset> sites =
                 settings.siteFolders().stream().map(this::load).toList();
         RunSettings pooled = run.with("batchSize", settings.imagesPerStep());
-        return new InProcessTraining(pooled, References.NONE, List.of(SiteDataset.pooled("all", sites)));
+        return new InProcessTraining(pooled, List.of(SiteDataset.pooled("all", sites)));
     }
 
     private InProcessTraining asyndgan() {
@@ -130,7 +128,7 @@ final class SyntheticSources {
             CopyCheck.of(mode, run, masks, images.get(i).patients())
                     .ifPresent(check -> copyChecks.put(masks.site(), check));
         }
-        return new InProcessTraining(run, References.NONE, CentralGenerator.network(run), sites, copyChecks);
+        return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
     }
 
     private LocalSite open(SiteDataset images) {

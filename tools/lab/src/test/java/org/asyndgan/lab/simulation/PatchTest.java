@@ -35,7 +35,7 @@ class PatchTest {
 
         for (int i = 0; i < 8; i++) {
             MaskUse use = new MaskUse(site.ids().get(i), i);
-            LabelMap patch = centre.patch(site.site(), use, whole -> whole);
+            LabelMap patch = centre.patch(site.site(), use);
             assertThat(patch).isEqualTo(site.labels(use));
             assertThat(site.sample(use))
                     .isEqualTo(new TrainingSample(FloatTensor.generate(p -> 2 * patch.at(p) - 1, 1, 16, 16), patch));
