@@ -63,7 +63,6 @@ public final class GeneratorLoop {
     private final SnapshotSchedule snapshots;
     private final LongSupplier nanoTime;
     private final GeneratorObserver observer;
-    private final MemberComparison comparison;
     private AnswerTimeouts timeouts;
     private long journalPosition;
     private long replayed;
@@ -99,7 +98,6 @@ public final class GeneratorLoop {
         this.snapshots = snapshots;
         this.nanoTime = nanoTime;
         this.observer = observer;
-        this.comparison = new MemberComparison(generator);
     }
 
     /** Runs one iteration and returns the amount of work done; 0 means idle, so the caller may back off. */
@@ -165,7 +163,6 @@ public final class GeneratorLoop {
             step.record().members().forEach(change -> muteIfExcluded(change.site()));
             observer.recorded(step.record(), step.reports(), generator);
         }
-        comparison.update(observer);
         if (steps.stream().anyMatch(step -> Previews.areDue(step.record(), generator.run()))) {
             observer.previewed(Previews.of(generator));
         }
@@ -229,7 +226,6 @@ public final class GeneratorLoop {
         timeouts = new AnswerTimeouts(
                 generator.run().deadline(), now(), generator.version().step() > 0);
         observer.started(generator, replayed);
-        comparison.update(observer);
     }
 
     private long restore(Snapshot<CentralGenerator.Saved> snapshot) {

@@ -19,7 +19,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EventData.Alerts;
@@ -81,8 +80,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType MEMBER = info("member").published().problem("{site}", "");
     private static final EventType PARTICIPATION =
             info("participation").published().problem("state of {site}", "{problem}");
-    private static final EventType COMPARED = debug("compared").published();
-    private static final EventType SITES_DIFFER = warn("sitesDiffer").published();
     private static final EventType STALLED = warn("stalled")
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
@@ -396,16 +393,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("clipped", share.clipped())
                 .with("dataset", share.dataset())
                 .emit());
-    }
-
-    @Override
-    public void sitesCompared(List<Warning> warnings) {
-        var alerts = new Alerts(
-                Alerts.Kind.SITES_DIFFER,
-                warnings.stream().map(Warning::toString).toList());
-        telemetry.event(COMPARED).data(alerts).with("warnings", warnings.size()).emit();
-        warnings.forEach(
-                warning -> telemetry.event(SITES_DIFFER).with("reason", warning).emit());
     }
 
     @Override

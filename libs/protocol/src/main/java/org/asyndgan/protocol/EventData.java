@@ -56,8 +56,6 @@ public sealed interface EventData {
             PACE,
             /** Another site limits the run, or none does any longer. */
             BOTTLENECK_CHANGED,
-            /** The sites' masks or statistics do not match. */
-            SITES_DIFFER,
             /** The new masks differ from the real ones. */
             MASKS_DIFFER
         }

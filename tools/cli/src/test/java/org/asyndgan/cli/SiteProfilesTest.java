@@ -9,12 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntBinaryOperator;
 import java.util.regex.Matcher;
@@ -25,18 +23,11 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.DataSettings;
-import org.asyndgan.cli.run.InProcessRun;
-import org.asyndgan.discriminator.algorithm.LocalSite;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -44,7 +35,6 @@ import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.inspect.ProfileFile;
 import org.asyndgan.imaging.inspect.ProfileTable;
 import org.asyndgan.imaging.inspect.SiteProfile;
-import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sites that disagree, from their files to {@code inspect}, {@code plan} and the generator. */
+/** Sites that disagree, from their files to {@code inspect} and {@code plan}. */
 class SiteProfilesTest {
 
     private static final int SIDE = 32;
@@ -174,18 +164,6 @@ class SiteProfilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theGeneratorWarnsIfNoSiteTeachesTheBackground(boolean isMixed) throws IOException {
-        labelled("0100").write("a");
-        labelled("0020").write("b");
-        RunSettings run = settings().with("image.mixedBackground", isMixed);
-
-        assertThat(generatorWarnings(run, LabelMapping.parse(List.of("1=unlabelled", "2=unlabelled")), true))
-                .hasSize(isMixed ? 0 : 1)
-                .allMatch(warning -> warning.text().contains("--image-mixed-background"));
-    }
-
-    @ParameterizedTest
     @ValueSource(ints = {4, 5})
     void planMixesTheBackgroundUnlessFivePatientsHaveAllClasses(int patients) throws IOException {
         new Site().write("a");
@@ -264,7 +242,6 @@ class SiteProfilesTest {
         site.write("c");
 
         assertThat(inspect()).containsOnlyOnce("differs").contains("Site c differs", "T1 looks like their T2");
-        assertThat(generatorWarnings(true)).extracting(Warning::code).containsExactly(WarningCode.SWAPPED_CHANNELS);
 
         site.names = List.of("T2", "T1");
         site.write("c");
@@ -404,53 +381,6 @@ class SiteProfilesTest {
         }
         assertThat(refusal("plan", files.get(1).toString(), files.get(1).toString()))
                 .contains("twice");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theGeneratorNamesASiteThatJoinsWithSwappedLabels(boolean sharesAll) throws IOException {
-        new Site().write("a", "b", "c");
-        assertThat(generatorWarnings(sharesAll)).isEmpty();
-
-        labelled("0213").write("b");
-        assertThat(generatorWarnings(sharesAll)).singleElement().asString().contains("Site b differs", "b:1=2,b:2=1");
-    }
-
-    private List<Warning> generatorWarnings(boolean sharesAll) {
-        return generatorWarnings(settings(), LabelMapping.NONE, sharesAll);
-    }
-
-    private List<Warning> generatorWarnings(RunSettings planned, LabelMapping mapping, boolean sharesAll) {
-        RunSettings run = planned.with(Map.of("generator.width", 2, "discriminator.width", 2));
-        List<LocalSite> sites = new ArrayList<>();
-        for (SiteFolder site : DatasetFolder.open(data()).with(mapping).sites()) {
-            SharedMasks masks =
-                    SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[32]);
-            sites.add(LocalSite.of(
-                    run,
-                    sharesAll ? masks.withStatistics(run) : masks.withoutSliceOrder(),
-                    new byte[32],
-                    Optional.empty()));
-        }
-        List<Warning> warnings = new ArrayList<>();
-        var observer = new GeneratorObserver() {
-            @Override
-            public void sitesCompared(List<Warning> found) {
-                warnings.addAll(found);
-            }
-        };
-        try (Network network = CentralGenerator.network(run)) {
-            var generator = CentralGenerator.of(run, network, Optional.empty());
-            new InProcessRun(
-                            generator,
-                            sites.stream().map(LocalSite::discriminator).toList(),
-                            Map.of(),
-                            observer)
-                    .runTo(1);
-        } finally {
-            sites.forEach(LocalSite::close);
-        }
-        return warnings;
     }
 
     private RunSettings settings() {

@@ -2,7 +2,6 @@ package org.asyndgan.generator.algorithm.folding;
 
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Preview;
@@ -25,9 +24,6 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
 
     /** Called after a record is committed, with the site reports of the gradients that it folds. */
     default void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {}
-
-    /** Called with all current differences between the sites' data, after sites have joined and after recovery. */
-    default void sitesCompared(List<Warning> warnings) {}
 
     default void previewed(List<Preview> previews) {}
 

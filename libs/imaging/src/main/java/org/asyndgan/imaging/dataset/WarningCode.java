@@ -60,7 +60,6 @@ public enum WarningCode {
 
     ABSENT_CLASS(Severity.SERIOUS),
     INCOMPLETE_CASES(Severity.SERIOUS),
-    UNTRAINED_BACKGROUND(Severity.MINOR),
     SPARSE_SLICES(Severity.SERIOUS),
     SCRIBBLES(Severity.SERIOUS),
     UNUSED_CASES(Severity.MINOR),

@@ -35,7 +35,7 @@ public record ClassProfile(
     }
 
     /** Returns the profile of each class, given each patient's sums by label value. */
-    public static Map<Integer, ClassProfile> of(Collection<Map<Integer, ClassSums>> patients) {
+    static Map<Integer, ClassProfile> of(Collection<Map<Integer, ClassSums>> patients) {
         Map<Integer, List<ClassSums>> byClass = new TreeMap<>();
         for (Map<Integer, ClassSums> patient : patients) {
             patient.forEach((value, sums) ->
@@ -63,7 +63,7 @@ public record ClassProfile(
                 intensities);
     }
 
-    public ClassProfile withIntensities(Map<String, Measure> others) {
+    ClassProfile withIntensities(Map<String, Measure> others) {
         return new ClassProfile(patients, size, width, x, y, others);
     }
 

@@ -19,7 +19,7 @@ public record ClassSums(
         double pixels, int slices, double area, double outline, double x, double y, Map<String, Double> intensities) {
 
     /** Adds sums to a total, both by label value. */
-    public static void addAll(Map<Integer, ClassSums> total, Map<Integer, ClassSums> more) {
+    static void addAll(Map<Integer, ClassSums> total, Map<Integer, ClassSums> more) {
         more.forEach((value, sums) -> total.merge(value, sums, ClassSums::plus));
     }
 
@@ -51,7 +51,7 @@ public record ClassSums(
      * @param label the value at each row-major position; 0 is skipped
      * @param channels the normalised intensity at each position, by channel name
      */
-    public static Map<Integer, ClassSums> ofSlice(
+    static Map<Integer, ClassSums> ofSlice(
             CaseFacts.Grid grid, IntUnaryOperator label, Map<String, IntToDoubleFunction> channels) {
         Map<Integer, IntStream.Builder> positions = new TreeMap<>();
         for (int p = 0; p < grid.height() * grid.width(); p++) {

@@ -17,7 +17,7 @@ import org.asyndgan.imaging.dataset.WarningCode;
  *
  * <p>If there is no majority, as with two sites, one warning names all sides. Not thread-safe.
  */
-public final class SiteComparison {
+final class SiteComparison {
 
     /** Fewer patients say too little about the variation between them. */
     private static final int MIN_PATIENTS = 3;
@@ -27,12 +27,12 @@ public final class SiteComparison {
     private final Map<String, Grid> grids = new HashMap<>();
     private final Map<String, LabelMapping> mappings = new HashMap<>();
 
-    public SiteComparison(Map<Integer, String> classNames) {
+    SiteComparison(Map<Integer, String> classNames) {
         this.classNames = classNames;
     }
 
     /** Adds a site's classes by label value. All sites must use the same unit of length and the same channel names. */
-    public void add(String site, Map<Integer, ClassProfile> classes) {
+    void add(String site, Map<Integer, ClassProfile> classes) {
         sites.put(site, new TreeMap<>(classes));
         sites.get(site).values().removeIf(one -> one.patients() < MIN_PATIENTS);
     }
@@ -45,7 +45,7 @@ public final class SiteComparison {
         mappings.put(site, mapping);
     }
 
-    public List<Warning> warnings() {
+    List<Warning> warnings() {
         Map<WarningCode, Map<String, Outlier>> outliers = new TreeMap<>();
         for (String site : sites.keySet()) {
             for (Outlier outlier : outliersOf(site)) {

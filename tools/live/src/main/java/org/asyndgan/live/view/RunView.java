@@ -38,7 +38,6 @@ public final class RunView {
     static final int MAX_SERIES = 4096;
 
     private static final int POINTS = 1024;
-    private static final int MAX_DIFFERENCES = 10;
     private static final int MAX_SCORES = 16;
     private static final long MAX_PREVIEW_BYTES = 96L << 20;
 
@@ -232,7 +231,6 @@ public final class RunView {
         if (state(now).equals("training")) {
             alerts.addAll(warnings(Alerts.Kind.PACE));
         }
-        warnings(Alerts.Kind.SITES_DIFFER).stream().limit(MAX_DIFFERENCES).forEach(alerts::add);
         return alerts;
     }
 

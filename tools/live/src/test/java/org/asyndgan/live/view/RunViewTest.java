@@ -201,15 +201,6 @@ class RunViewTest {
         }
 
         @Test
-        void asDifferentUntilTheGeneratorComparesTheSitesAgain() {
-            ofCentre(Alerts.of(Alerts.Kind.SITES_DIFFER, "mercy is flipped"));
-            assertThat(view.summary(START).alerts()).containsExactly("mercy is flipped");
-
-            ofCentre(Alerts.of(Alerts.Kind.SITES_DIFFER));
-            assertThat(view.summary(START).alerts()).isEmpty();
-        }
-
-        @Test
         void asLimitingWhileTheGeneratorSaysSoAndTheRunTrains() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
             ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 3.0"));
