@@ -1,6 +1,5 @@
 package org.asyndgan.generator.algorithm.mask;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,7 +7,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -17,7 +15,6 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
@@ -27,7 +24,6 @@ import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.protocol.SlicePosition;
 import org.asyndgan.protocol.port.RunLog;
 import org.asyndgan.runtime.checkpoint.ScratchFile;
 
@@ -40,9 +36,6 @@ import org.asyndgan.runtime.checkpoint.ScratchFile;
  * on disk, and the heap holds only slot numbers. Not thread-safe.
  */
 public final class MaskLibrary {
-
-    /** Room for all fields of a header except the characters of its id. */
-    private static final int HEADER_BYTES = 56 + LabelMap.MAX_CLASSES / Byte.SIZE;
 
     /** A longer series of slices is divided, which bounds the memory and work for one case. */
     private static final int MAX_DEPTH = 2048;
@@ -147,7 +140,7 @@ public final class MaskLibrary {
         String previous = null;
         boolean hasLast = false;
         for (int i = 0; i < masks.size; i++) {
-            Header header = header(masks.received[i]);
+            MaskHeader header = header(masks.received[i]);
             if (header.offset() < end) {
                 count += header.id().equals(previous) ? 0 : 1;
                 inUse[count - 1] = masks.received[i];
@@ -276,55 +269,19 @@ public final class MaskLibrary {
     }
 
     private int store(SharedMask mask, long offset) {
-        LabelMap labels = mask.labels();
-        ByteBuffer bytes =
-                ByteBuffer.allocate(HEADER_BYTES + Character.BYTES * mask.id().length());
-        bytes.putLong(offset).putInt(labels.height()).putInt(labels.width()).putInt(labels.classes());
-        bytes.putInt(mask.patch().top())
-                .putInt(mask.patch().left())
-                .putInt(mask.patch().side());
-        BitSet incomplete = new BitSet();
-        mask.incomplete().forEach(incomplete::set);
-        Arrays.stream(Arrays.copyOf(incomplete.toLongArray(), 2)).forEach(bytes::putLong);
-        mask.slice().ifPresent(slice -> bytes.putInt(1)
-                .putLong(slice.volume())
-                .putInt(slice.index())
-                .putDouble(slice.spacing()));
-        bytes.position(HEADER_BYTES).asCharBuffer().put(mask.id());
-        int slot = store.add(bytes.array());
-        store.add(PackedLabels.of(labels).toArray());
+        int slot = store.add(MaskHeader.of(mask, offset).toBytes());
+        store.add(PackedLabels.of(mask.labels()).toArray());
         return slot;
     }
 
-    private Header header(int slot) {
-        ByteBuffer bytes = ByteBuffer.wrap(store.get(slot));
-        return new Header(
-                bytes.getLong(),
-                bytes.getInt(),
-                bytes.getInt(),
-                bytes.getInt(),
-                new Crop(bytes.getInt(), bytes.getInt(), bytes.getInt()),
-                BitSet.valueOf(new long[] {bytes.getLong(), bytes.getLong()}),
-                bytes.getInt() == 0
-                        ? Optional.empty()
-                        : Optional.of(new SlicePosition(bytes.getLong(), bytes.getInt(), bytes.getDouble())),
-                bytes.position(HEADER_BYTES).asCharBuffer().toString());
+    private MaskHeader header(int slot) {
+        return MaskHeader.fromBytes(store.get(slot));
     }
 
     private PackedLabels packed(int slot) {
-        Header header = header(slot);
+        MaskHeader header = header(slot);
         return new PackedLabels(header.height(), header.width(), header.classes(), store.get(slot + 1));
     }
-
-    private record Header(
-            long offset,
-            int height,
-            int width,
-            int classes,
-            Crop patch,
-            BitSet incomplete,
-            Optional<SlicePosition> slice,
-            String id) {}
 
     /** The index of one site's masks. */
     private static final class SiteMasks {

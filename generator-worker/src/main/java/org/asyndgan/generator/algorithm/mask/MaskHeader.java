@@ -1,0 +1,88 @@
+package org.asyndgan.generator.algorithm.mask;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.BitSet;
+import java.util.Optional;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SlicePosition;
+
+/**
+ * Everything about a {@link SharedMask} except its site and pixels. Its bytes are only kept in a {@link MaskStore}, which
+ * does not outlive the process, so their format needs no version.
+ *
+ * @param offset the position of the mask in its site's mask topic
+ */
+record MaskHeader(
+        String id,
+        long offset,
+        int height,
+        int width,
+        int classes,
+        Crop patch,
+        Optional<SlicePosition> slice,
+        BitSet incomplete) {
+
+    static MaskHeader of(SharedMask mask, long offset) {
+        LabelMap labels = mask.labels();
+        BitSet incomplete = new BitSet();
+        mask.incomplete().forEach(incomplete::set);
+        return new MaskHeader(
+                mask.id(),
+                offset,
+                labels.height(),
+                labels.width(),
+                labels.classes(),
+                mask.patch(),
+                mask.slice(),
+                incomplete);
+    }
+
+    byte[] toBytes() {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(bytes)) {
+            out.writeUTF(id);
+            out.writeLong(offset);
+            out.writeInt(height);
+            out.writeInt(width);
+            out.writeInt(classes);
+            out.writeInt(patch.top());
+            out.writeInt(patch.left());
+            out.writeInt(patch.side());
+            out.writeBoolean(slice.isPresent());
+            if (slice.isPresent()) {
+                out.writeLong(slice.get().volume());
+                out.writeInt(slice.get().index());
+                out.writeDouble(slice.get().spacing());
+            }
+            out.write(incomplete.toByteArray());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    static MaskHeader fromBytes(byte[] bytes) {
+        try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            String id = in.readUTF();
+            long offset = in.readLong();
+            int height = in.readInt();
+            int width = in.readInt();
+            int classes = in.readInt();
+            Crop patch = new Crop(in.readInt(), in.readInt(), in.readInt());
+            Optional<SlicePosition> slice = in.readBoolean()
+                    ? Optional.of(new SlicePosition(in.readLong(), in.readInt(), in.readDouble()))
+                    : Optional.empty();
+            BitSet incomplete = BitSet.valueOf(in.readNBytes(in.available()));
+            return new MaskHeader(id, offset, height, width, classes, patch, slice, incomplete);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
