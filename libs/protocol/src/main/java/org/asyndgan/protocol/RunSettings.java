@@ -17,7 +17,7 @@ import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
@@ -132,7 +132,12 @@ public record RunSettings(
 
     /** The number of classes K in the generator's masks: the background, the body if enabled, and the labels. */
     public int classes() {
-        return image.labels().size() + (image.body() ? 1 : 0);
+        return classLayout().classes();
+    }
+
+    /** How the K {@link #classes} relate to the label values. */
+    public ClassLayout classLayout() {
+        return new ClassLayout(image.labels().size(), image.body());
     }
 
     /** The number of image channels C. */
@@ -157,10 +162,9 @@ public record RunSettings(
 
     /** The name of one of the K {@link #classes}. */
     public String className(int k) {
-        if (!image.body() || k == 0) {
-            return classTable().name(k);
-        }
-        return k == BodyMask.BODY ? "body" : classTable().name(k - 1);
+        return classLayout().isBody(k)
+                ? "body"
+                : classTable().name(classLayout().labelIndexOf(k));
     }
 
     /** The generator's learning rate over the run. */

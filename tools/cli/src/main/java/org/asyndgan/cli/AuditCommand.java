@@ -144,8 +144,7 @@ public final class AuditCommand implements Runnable {
                 }
             }
         }
-        List<Attack> attacks =
-                new MaskMembership(candidates, plan.masks()).attack(run.image().body());
+        List<Attack> attacks = new MaskMembership(candidates, plan.masks()).attack(run.classLayout());
         out.println(plan.comparison().markdown(run::className));
         out.println(PrivacyAudit.MASKS);
         out.println(

@@ -143,9 +143,9 @@ public final class GenerateCommand implements Runnable {
         ClassTable table = run.classTable();
         Map<String, Integer> known = new LinkedHashMap<>();
         for (int k = 1; k < table.classes(); k++) {
-            int withBody = k + run.classes() - table.classes();
-            known.put(table.values().get(k).toString(), withBody);
-            known.put(table.name(k), withBody);
+            int classIndex = run.classLayout().classOf(k);
+            known.put(table.values().get(k).toString(), classIndex);
+            known.put(table.name(k), classIndex);
         }
         if (!known.keySet().containsAll(classes)) {
             throw new IllegalArgumentException(

@@ -129,7 +129,7 @@ public final class SharedMasks {
         if (usesMixedBackground || unlabelled.hosts().isEmpty()) {
             return unlabelled;
         }
-        return unlabelled.withHostsUnknown(run.image().body() ? BodyMask.removed(mask) : mask);
+        return unlabelled.withHostsUnknown(run.classLayout().toLabels(mask));
     }
 
     /** Replaces a patch that is mostly unknown by one around an annotated pixel. */
@@ -166,7 +166,7 @@ public final class SharedMasks {
             return new Crop(0, 0, mask.height());
         }
         SplittableRandom random = seed.random();
-        int firstLabel = run.image().body() ? BodyMask.BODY + 1 : 1;
+        int firstLabel = run.classLayout().firstLabelled();
         int[] areas = mask.histogram();
         if (random.nextInt(3) == 0 && Arrays.stream(areas).skip(firstLabel).sum() > 0) {
             return Crop.around(mask, firstLabel, run.patchSize(), random);
@@ -274,7 +274,7 @@ public final class SharedMasks {
         boolean isCut = unlabelled.unknownPixels() > MAX_UNKNOWN * mask.size();
         return IntStream.range(1, run.image().labels().size())
                 .filter(k -> isCut || unlabelled.hosts().containsKey(k))
-                .mapToObj(k -> run.image().body() ? k + BodyMask.BODY : k)
+                .mapToObj(run.classLayout()::classOf)
                 .collect(Collectors.toSet());
     }
 

@@ -95,7 +95,7 @@ final class CompleteMasks {
             }
         }
         BitSet enclosing = new BitSet();
-        classes.stream().forEach(k -> IntStream.range(run.image().body() ? BodyMask.BODY + 1 : 1, run.classes())
+        classes.stream().forEach(k -> IntStream.range(run.classLayout().firstLabelled(), run.classes())
                 .filter(other ->
                         2 * contacts[k][other] > Arrays.stream(contacts[k]).sum())
                 .forEach(enclosing::set));

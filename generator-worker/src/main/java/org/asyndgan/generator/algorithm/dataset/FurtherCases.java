@@ -86,7 +86,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         int[] order = seed.at("example").at(number).permutation(file.examples().size());
         Style chosen = styleOf(order[0]);
         if (!chosen.hasBodies()) {
-            return new Case(file.run().image().body() ? labels.map(BodyMask::withheld) : labels, chosen);
+            return new Case(labels.map(file.run().classLayout()::toClasses), chosen);
         }
         List<CaseMask> candidates = IntStream.of(order)
                 .mapToObj(file.masks()::get)

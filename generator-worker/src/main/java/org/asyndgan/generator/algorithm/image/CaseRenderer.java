@@ -43,7 +43,7 @@ public record CaseRenderer(RunSettings run, Function<Condition, FloatTensor> ima
                     .row(0);
             return new TrainingSample(
                     style.hasBodies() ? BodyMask.withCleanBackground(image, painted) : image,
-                    run.image().body() ? BodyMask.removed(mask.slice(z)) : mask.slice(z));
+                    run.classLayout().toLabels(mask.slice(z)));
         });
     }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.ClassLayout;
 
 /**
  * Membership inference by an attacker who has a patient's real mask and the masks of the synthetic data set.
@@ -49,13 +50,13 @@ public final class MaskMembership {
         this.published = published;
     }
 
-    /** Attacks each part of the masks that at least 4 training and 2 held-out patients have. Class 1 may be the body. */
-    public List<Attack> attack(boolean hasBody) {
+    /** Attacks each part of the masks that at least 4 training and 2 held-out patients have. */
+    public List<Attack> attack(ClassLayout layout) {
         List<Attack> attacks = new ArrayList<>();
         int classes = candidates.get(0).mask.slice(0).classes();
         for (boolean isAligned : List.of(false, true)) {
-            attacks.addAll(attack("labels", k -> hasBody ? Math.max(0, k - 1) : k, isAligned));
-            if (hasBody) {
+            attacks.addAll(attack("labels", layout::labelIndexOf, isAligned));
+            if (layout.hasBody()) {
                 attacks.addAll(attack("body", k -> Math.min(1, k), isAligned));
             } else if (classes > 2) {
                 // A labelled head would hide the match of its tumour.

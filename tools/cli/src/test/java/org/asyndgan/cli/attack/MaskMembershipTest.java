@@ -10,6 +10,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
 import org.asyndgan.generator.algorithm.mask.MaskModel;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
@@ -68,10 +69,10 @@ class MaskMembershipTest {
                 .toList();
         List<CaseMask> published = List.of(head(0, 1, 0));
 
-        assertThat(new MaskMembership(slices, published).attack(false))
+        assertThat(new MaskMembership(slices, published).attack(new ClassLayout(3, false)))
                 .hasSize(12)
                 .allMatch(attack -> attack.members() == 4 && attack.others() == 2);
-        assertThat(new MaskMembership(slices.subList(0, 15), published).attack(false))
+        assertThat(new MaskMembership(slices.subList(0, 15), published).attack(new ClassLayout(3, false)))
                 .isEmpty();
     }
 
@@ -82,7 +83,7 @@ class MaskMembershipTest {
                         "p" + i, i < members, head(i, published.get(0).depth(), 0)))
                 .toList();
         return new MaskMembership(candidates, published)
-                .attack(true).stream().collect(Collectors.toMap(Attack::name, attack -> attack.auc()
+                .attack(new ClassLayout(2, true)).stream().collect(Collectors.toMap(Attack::name, attack -> attack.auc()
                         .value()));
     }
 
