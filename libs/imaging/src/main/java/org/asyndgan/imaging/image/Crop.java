@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -48,6 +49,30 @@ public record Crop(int top, int left, int side) {
         // Anywhere in the middle half, so that a network does not learn to expect a small structure at the centre.
         int top = position / labels.width() - side / 4 - random.nextInt(side / 2);
         int left = position % labels.width() - side / 4 - random.nextInt(side / 2);
+        return new Crop(
+                Math.max(0, Math.min(labels.height() - side, top)),
+                Math.max(0, Math.min(labels.width() - side, left)),
+                side);
+    }
+
+    /**
+     * Samples a class among those that the mask has, then one of its pixels, and then a crop that contains this pixel,
+     * each uniformly. A small lesion is thus sampled as often as a large organ or the background.
+     *
+     * @param side at most the mask's height and width
+     */
+    public static Crop classFirst(LabelMap labels, int side, SplittableRandom random) {
+        requireRoom(labels.height(), labels.width(), side);
+        int[] areas = labels.histogram();
+        int[] present =
+                IntStream.range(0, areas.length).filter(k -> areas[k] > 0).toArray();
+        int chosen = present[random.nextInt(present.length)];
+        int position = -1;
+        for (int remaining = 1 + random.nextInt(areas[chosen]); remaining > 0; ) {
+            remaining -= labels.at(++position) == chosen ? 1 : 0;
+        }
+        int top = position / labels.width() - random.nextInt(side);
+        int left = position % labels.width() - random.nextInt(side);
         return new Crop(
                 Math.max(0, Math.min(labels.height() - side, top)),
                 Math.max(0, Math.min(labels.width() - side, left)),

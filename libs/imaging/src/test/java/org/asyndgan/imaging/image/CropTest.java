@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,33 @@ class CropTest {
 
         // Rows 0 to 2 times columns 0 and 1.
         assertThat(seen).hasSize(6).allMatch(crop -> crop.top() <= 2 && crop.left() <= 1);
+    }
+
+    @Test
+    void samplesASinglePixelsClassAsOftenAsTheBackgroundAndAtEveryOffset() {
+        // Class 1 is absent, and class 2 is the pixel at row 50, column 30.
+        LabelMap labels = LabelMap.generate(100, 80, 3, p -> p == 50 * 80 + 30 ? 2 : 0);
+        SplittableRandom random = new SplittableRandom(1);
+
+        List<Crop> hits = Stream.generate(() -> Crop.classFirst(labels, 4, random))
+                .limit(1000)
+                .filter(crop -> crop.of(labels).histogram()[2] > 0)
+                .toList();
+
+        // Half of 1,000, with a standard deviation of 16.
+        assertThat(hits).hasSizeBetween(450, 550);
+        assertThat(Set.copyOf(hits)).hasSize(4 * 4);
+    }
+
+    @Test
+    void keepsAClassFirstCropInsideTheImage() {
+        LabelMap corners = LabelMap.generate(5, 4, 2, p -> p == 0 || p == 19 ? 1 : 0);
+        SplittableRandom random = new SplittableRandom(1);
+
+        assertThat(Stream.generate(() -> Crop.classFirst(corners, 4, random))
+                        .limit(50)
+                        .distinct())
+                .containsExactlyInAnyOrder(new Crop(0, 0, 4), new Crop(1, 0, 4));
     }
 
     @Test
