@@ -19,8 +19,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.generator.algorithm.image.References;
-import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EventData.Alerts;
@@ -82,8 +80,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType MEMBER = info("member").published().problem("{site}", "");
     private static final EventType PARTICIPATION =
             info("participation").published().problem("state of {site}", "{problem}");
-    private static final EventType COMPARED = debug("compared").published();
-    private static final EventType SITES_DIFFER = warn("sitesDiffer").published();
     private static final EventType STALLED = warn("stalled")
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
@@ -108,7 +104,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .published()
             .counter("asyndgan.generator.snapshot.failures")
             .problem("snapshots", "{reason}");
-    private static final EventType REFERENCES = info("references");
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
     private static final EventType HANDOVER = info("handover").published();
@@ -401,16 +396,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void sitesCompared(List<Warning> warnings) {
-        var alerts = new Alerts(
-                Alerts.Kind.SITES_DIFFER,
-                warnings.stream().map(Warning::toString).toList());
-        telemetry.event(COMPARED).data(alerts).with("warnings", warnings.size()).emit();
-        warnings.forEach(
-                warning -> telemetry.event(SITES_DIFFER).with("reason", warning).emit());
-    }
-
-    @Override
     public void previewed(List<Preview> generated) {
         generated.forEach(previews);
     }
@@ -433,10 +418,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
     @Override
     public void snapshotFailed(long step, String reason) {
         telemetry.event(SNAPSHOT_FAILED).step(step).with("reason", reason).emit();
-    }
-
-    void usesReferences(References references) {
-        telemetry.event(REFERENCES).with("note", references.describe()).emit();
     }
 
     void damagedSnapshot(String message) {
