@@ -277,9 +277,9 @@ public final class SegmentationTraining implements AutoCloseable {
         return masks;
     }
 
-    /** Scores the network on all test cases and on those of each site; see {@link UNetScore#name()}. */
-    public UNetScore score(String name, TestSet test) {
-        return test.score(name, sampleCount, new Segmenter(run, network));
+    /** Scores the network on all test cases and on those of each site. */
+    public UNetScore score(TrainingSet trainedOn, TestSet test) {
+        return test.score(trainedOn, sampleCount, new Segmenter(run, network));
     }
 
     /** The Dice over the pooled pixels of some samples. It only selects weights. */

@@ -30,7 +30,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
     public static final String FOREGROUND = "foreground";
 
     /** Scores a network against the label files, on their own grid and per patient. */
-    UNetScore score(String name, int samples, Segmenter segmenter) {
+    UNetScore score(TrainingSet trainedOn, int samples, Segmenter segmenter) {
         Map<String, List<PatientScore>> bySite = new TreeMap<>();
         for (SiteFolder site : sites) {
             SegmentationScorer alone = scorer(run, minObjectSize);
@@ -51,7 +51,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
                 bySite.put(site.name(), alone.patients());
             }
         }
-        return UNetScore.of(name, samples, bySite);
+        return UNetScore.of(trainedOn, samples, bySite);
     }
 
     /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */

@@ -1,5 +1,8 @@
 package org.asyndgan.segmentation.algorithm;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
@@ -21,14 +24,15 @@ import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 /**
  * The score of one U-Net on the {@linkplain TestSet test cases}.
  *
- * @param name the training data: {@link #ASYNDGAN}, {@link #REAL_ALL}, {@link #REAL} + site, or {@link #BOTH} + site
  * @param samples number of training samples
  * @param score the score on all test cases
  * @param sites the score on each site's test cases, by site name
  * @param patients each site's test patients, in the same order for all U-Nets of a comparison; never published
  */
+@JsonPropertyOrder("name")
+@JsonIgnoreProperties(value = "name", allowGetters = true)
 public record UNetScore(
-        String name,
+        TrainingSet trainedOn,
         int samples,
         SegmentationScore score,
         Map<String, SegmentationScore> sites,
@@ -36,18 +40,6 @@ public record UNetScore(
 
     /** A mean over fewer patients says too much about each, so it enters neither an event nor a data card. */
     public static final int MIN_PUBLISHED_PATIENTS = 3;
-
-    /** The name of the U-Net trained on synthetic images only. */
-    public static final String ASYNDGAN = "asyndgan";
-
-    /** The name of the U-Net trained on the pooled real images of all sites, which is the upper bound. */
-    public static final String REAL_ALL = "real-all";
-
-    /** The name prefix of a U-Net trained on the real images of one site. */
-    public static final String REAL = "real-";
-
-    /** The name prefix of a U-Net trained on synthetic images and one site's real images. */
-    public static final String BOTH = ASYNDGAN + "+" + REAL;
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -57,14 +49,14 @@ public record UNetScore(
     }
 
     /** Averages over the patients of each site, and over all of them. Every site needs at least one. */
-    public static UNetScore of(String name, int samples, Map<String, List<PatientScore>> patients) {
+    public static UNetScore of(TrainingSet trainedOn, int samples, Map<String, List<PatientScore>> patients) {
         Map<String, SegmentationScore> sites = new TreeMap<>();
         List<PatientScore> all = new ArrayList<>();
         new TreeMap<>(patients).forEach((site, ofSite) -> {
             sites.put(site, PatientScore.mean(ofSite));
             all.addAll(ofSite);
         });
-        return new UNetScore(name, samples, PatientScore.mean(all), sites, patients);
+        return new UNetScore(trainedOn, samples, PatientScore.mean(all), sites, patients);
     }
 
     /** Pools the folds of a cross-validation, so that every patient counts once. The sample count is their mean. */
@@ -75,7 +67,7 @@ public record UNetScore(
                     patients.computeIfAbsent(site, key -> new ArrayList<>()).addAll(tested));
         }
         int samples = folds.stream().mapToInt(UNetScore::samples).sum() / folds.size();
-        return of(folds.get(0).name, samples, patients);
+        return of(folds.get(0).trainedOn, samples, patients);
     }
 
     /** Whether these scores may be published. It is all or none, since a missing one follows from their mean. */
@@ -110,6 +102,12 @@ public record UNetScore(
     /** Writes the score atomically as JSON. */
     public void writeTo(Path file) throws IOException {
         AtomicFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
+    }
+
+    /** The name of the training set, which the JSON repeats for people and scripts. */
+    @JsonProperty
+    public String name() {
+        return trainedOn.name();
     }
 
     /** Returns the Dice score averaged over the classes, in [0, 1]. */

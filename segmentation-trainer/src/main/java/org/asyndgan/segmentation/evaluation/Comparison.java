@@ -26,6 +26,7 @@ import org.asyndgan.segmentation.algorithm.FederatedTraining;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 import org.asyndgan.segmentation.evaluation.LineChart.Curve;
@@ -74,21 +75,20 @@ public final class Comparison {
      */
     public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
         return folder.computeIfAbsent(
-                        UNetResult.file(set.name(), run.seed()),
-                        UNetResult.class,
-                        () -> trainUNet(set, synthetic, steps))
+                        UNetResult.file(set, run.seed()), UNetResult.class, () -> trainUNet(set, synthetic, steps))
                 .score();
     }
 
     private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        if (set.isFederated()) {
+        if (set.equals(TrainingSet.FEDAVG)) {
             try (FederatedTraining federation = new FederatedTraining(run, real)) {
                 Curve losses = train(set, federation::step, steps);
                 return evaluate(set, federation.global(), losses, federation.exchanged());
             }
         }
-        List<TrainingSample> realSamples =
-                LazyList.concat(set.realSites().stream().map(real::training).toList());
+        List<TrainingSample> realSamples = set.equals(TrainingSet.REAL_ALL)
+                ? real.training()
+                : LazyList.concat(set.ownSites().stream().map(real::training).toList());
         try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
             uNet.learnFrom(synthetic, realSamples);
             return evaluate(set, uNet, train(set, uNet::step, steps), Map.of());
@@ -97,7 +97,9 @@ public final class Comparison {
 
     /** The samples that select a U-Net's weights. A single site has only its own. */
     public List<TrainingSample> validation(TrainingSet set) {
-        return set.isOfOneSite() ? real.validation(set.realSites().get(0)) : real.validation();
+        return set.kind().isPerSite()
+                ? LazyList.concat(set.ownSites().stream().map(real::validation).toList())
+                : real.validation();
     }
 
     private Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
@@ -111,7 +113,7 @@ public final class Comparison {
 
     private UNetResult evaluate(
             TrainingSet set, SegmentationTraining uNet, Curve losses, Map<String, ExchangedBytes> exchanged) {
-        return new UNetResult(ofTarget(uNet.score(set.name(), test)), losses, segmentations(uNet), exchanged);
+        return new UNetResult(ofTarget(uNet.score(set, test)), losses, segmentations(uNet), exchanged);
     }
 
     private UNetScore ofTarget(UNetScore all) {
@@ -123,7 +125,7 @@ public final class Comparison {
         Map<String, List<PatientScore>> patients = new TreeMap<>(all.patients());
         patients.replaceAll(
                 (site, tested) -> tested.stream().map(one -> one.only(target)).toList());
-        return UNetScore.of(all.name(), all.samples(), patients);
+        return UNetScore.of(all.trainedOn(), all.samples(), patients);
     }
 
     /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
@@ -179,7 +181,7 @@ public final class Comparison {
             gan.plusImages(bytes).require();
         }
         SegmentationTraining.memory(run).plusImages(bytes).require();
-        if (sets.stream().anyMatch(TrainingSet::isFederated)) {
+        if (sets.contains(TrainingSet.FEDAVG)) {
             FederatedTraining.memory(run, settings.sites().size())
                     .plusImages(bytes)
                     .require();
@@ -190,8 +192,8 @@ public final class Comparison {
     public record UNetResult(
             UNetScore score, Curve losses, List<String> segmentations, Map<String, ExchangedBytes> exchanged) {
 
-        public static String file(String set, long seed) {
-            return "unets/" + set + "-seed" + seed + ".json";
+        public static String file(TrainingSet set, long seed) {
+            return "unets/" + set.name() + "-seed" + seed + ".json";
         }
     }
 }

@@ -9,13 +9,15 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 
 /**
- * The scores of U-Nets on one test set, with one row per name: the mean and sample standard deviation over seeds.
+ * The scores of U-Nets on one test set, with one row per training set: the mean and sample standard deviation over seeds.
  *
- * @param scores the scores in row order; scores with the same name come from different seeds
+ * @param scores the scores in row order; scores of the same training set come from different seeds
  */
 public record ScoreTable(List<UNetScore> scores) {
 
@@ -56,23 +58,25 @@ public record ScoreTable(List<UNetScore> scores) {
      * number of seeds than AsynDGAN, as in an unfinished experiment. A dash marks a training set not scored.
      */
     public TextTable claims() {
-        int seeds = seedsOf(UNetScore.ASYNDGAN).size();
-        List<String> compared = names().filter(set -> seeds == 0 || seedsOf(set).size() == seeds)
-                .toList();
-        List<String> sites = compared.stream().filter(ScoreTable::isOneSite).toList();
+        int seeds = seedsOf(TrainingSet.ASYNDGAN).size();
+        List<TrainingSet> compared =
+                sets().filter(set -> seeds == 0 || seedsOf(set).size() == seeds).toList();
+        List<TrainingSet> sites =
+                compared.stream().filter(set -> set.kind() == Kind.OWN).toList();
         List<List<String>> rows = new ArrayList<>();
         for (String name : scores.get(0).score().classes().keySet()) {
-            ToDoubleFunction<String> dice =
+            ToDoubleFunction<TrainingSet> dice =
                     set -> compared.contains(set) ? ScoreColumn.diceOf(name).mean(seedsOf(set)) : Double.NaN;
             double[] gains = sites.stream()
-                    .mapToDouble(site -> dice.applyAsDouble(UNetScore.ASYNDGAN + "+" + site) - dice.applyAsDouble(site))
+                    .mapToDouble(site ->
+                            dice.applyAsDouble(new TrainingSet(Kind.BOTH, site.ownSites())) - dice.applyAsDouble(site))
                     .filter(Double::isFinite)
                     .toArray();
-            double ours = dice.applyAsDouble(UNetScore.ASYNDGAN);
+            double ours = dice.applyAsDouble(TrainingSet.ASYNDGAN);
             rows.add(List.of(
                     name,
                     TextTable.decimal(ours, 3),
-                    TextTable.decimal(ours / dice.applyAsDouble(UNetScore.REAL_ALL), 3),
+                    TextTable.decimal(ours / dice.applyAsDouble(TrainingSet.REAL_ALL), 3),
                     TextTable.decimal(
                             StatUtils.mean(sites.stream().mapToDouble(dice).toArray()), 3),
                     gains.length == 0
@@ -87,10 +91,6 @@ public record ScoreTable(List<UNetScore> scores) {
                         "mean of single sites (" + sites.size() + ")",
                         "sites that gain from adding it, on all patients"),
                 rows);
-    }
-
-    static boolean isOneSite(String name) {
-        return name.startsWith(UNetScore.REAL) && !name.equals(UNetScore.REAL_ALL);
     }
 
     /** Renders the table, its legend and, if there are several classes, per-class Dice. Requires at least one score. */
@@ -128,10 +128,10 @@ public record ScoreTable(List<UNetScore> scores) {
 
     private TextTable table(Stream<String> titles, Function<List<UNetScore>, Stream<String>> cells) {
         List<List<String>> rows = new ArrayList<>();
-        for (String name : names().toList()) {
-            List<UNetScore> seeds = seedsOf(name);
+        for (TrainingSet set : sets().toList()) {
+            List<UNetScore> seeds = seedsOf(set);
             Stream<String> start = Stream.of(
-                    name,
+                    set.name(),
                     String.valueOf(seeds.size()),
                     String.valueOf(seeds.get(0).samples()));
             rows.add(Stream.concat(start, cells.apply(seeds)).toList());
@@ -142,12 +142,12 @@ public record ScoreTable(List<UNetScore> scores) {
                 rows);
     }
 
-    private Stream<String> names() {
-        return scores.stream().map(UNetScore::name).distinct();
+    private Stream<TrainingSet> sets() {
+        return scores.stream().map(UNetScore::trainedOn).distinct();
     }
 
-    private List<UNetScore> seedsOf(String name) {
-        return scores.stream().filter(score -> score.name().equals(name)).toList();
+    private List<UNetScore> seedsOf(TrainingSet set) {
+        return scores.stream().filter(score -> score.trainedOn().equals(set)).toList();
     }
 
     private record ScoreColumn(String title, int places, ToDoubleFunction<SegmentationScore> measure) {

@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 
@@ -34,22 +34,21 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     private static final String FEDAVG_LEGEND =
             " fedavg takes all steps at each of the N sites, so it has N times the training of real-all.";
 
-    /** Compares U-Nets that were scored on the same patients. Scores with the same name come from different seeds. */
+    /** Compares U-Nets that were scored on the same patients. Scores of the same training set come from different seeds. */
     public static Utility of(List<UNetScore> scores) {
         TestPatients all = new TestPatients(scores, site -> true);
-        PatientBootstrap real = all.dice(UNetScore.REAL_ALL);
-        PatientBootstrap synthetic = all.dice(UNetScore.ASYNDGAN);
+        PatientBootstrap real = all.dice(TrainingSet.REAL_ALL);
+        PatientBootstrap synthetic = all.dice(TrainingSet.ASYNDGAN);
         List<Overall> overall = new ArrayList<>();
-        Set<String> sites = new TreeSet<>();
-        for (String name : scores.stream().map(UNetScore::name).distinct().toList()) {
-            if (name.startsWith(UNetScore.BOTH)) {
-                sites.add(name.substring(UNetScore.BOTH.length()));
-            } else if (ScoreTable.isOneSite(name)) {
-                sites.add(name.substring(UNetScore.REAL.length()));
+        Map<String, List<String>> owners = new TreeMap<>();
+        for (TrainingSet set :
+                scores.stream().map(UNetScore::trainedOn).distinct().toList()) {
+            if (set.kind().isPerSite()) {
+                owners.put(set.owner(), set.ownSites());
             } else {
-                PatientBootstrap dice = all.dice(name);
+                PatientBootstrap dice = all.dice(set);
                 overall.add(new Overall(
-                        name,
+                        set.name(),
                         dice.estimate(),
                         dice.dividedBy(real).estimate(),
                         dice.minus(synthetic).estimate()));
@@ -58,16 +57,17 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         return new Utility(
                 all.count(),
                 overall,
-                sites.stream().map(site -> ofSite(site, scores)).toList());
+                owners.entrySet().stream()
+                        .map(owner -> ofSite(owner.getKey(), owner.getValue(), scores))
+                        .toList());
     }
 
-    private static Site ofSite(String name, List<UNetScore> scores) {
-        // A trainer with several folders of its own joins their names with a plus.
-        Predicate<String> isOwn = site -> ("+" + name + "+").contains("+" + site + "+");
+    private static Site ofSite(String name, List<String> ownSites, List<UNetScore> scores) {
+        Predicate<String> isOwn = ownSites::contains;
         return new Site(
                 name,
-                new TestPatients(scores, isOwn).choiceOf(name),
-                new TestPatients(scores, isOwn.negate()).choiceOf(name));
+                new TestPatients(scores, isOwn).choiceOf(ownSites),
+                new TestPatients(scores, isOwn.negate()).choiceOf(ownSites));
     }
 
     /** Numbers the sites by their score, so that neither name nor order identifies them. */
@@ -92,7 +92,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     /** Returns the overall table and the table with three rows per site, unless they would be empty or trivial. */
     public List<TextTable> tables() {
         List<TextTable> tables = new ArrayList<>();
-        if (overall.stream().anyMatch(one -> !one.name.equals(UNetScore.ASYNDGAN))) {
+        if (overall.stream().anyMatch(one -> !one.isOf(TrainingSet.ASYNDGAN))) {
             tables.add(overallTable().withoutEmptyColumns());
         }
         if (!sites.isEmpty()) {
@@ -107,8 +107,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             rows.add(List.of(
                     one.name,
                     one.dice.text(3),
-                    one.name.equals(UNetScore.REAL_ALL) ? "-" : one.fractionOfRealAll.text(3),
-                    one.name.equals(UNetScore.ASYNDGAN) ? "-" : one.minusAsyndgan.text(3)));
+                    one.isOf(TrainingSet.REAL_ALL) ? "-" : one.fractionOfRealAll.text(3),
+                    one.isOf(TrainingSet.ASYNDGAN) ? "-" : one.minusAsyndgan.text(3)));
         }
         return new TextTable(
                 List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus asyndgan"), rows);
@@ -142,7 +142,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     private String legend() {
-        boolean hasFedAvg = overall.stream().anyMatch(one -> one.name.equals(TrainingSet.FEDAVG));
+        boolean hasFedAvg = overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG));
         return LEGEND + (sites.isEmpty() ? "" : BOTH_LEGEND) + (hasFedAvg ? FEDAVG_LEGEND : "");
     }
 
@@ -152,8 +152,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         for (Overall one : overall) {
             Map<String, Estimate> estimates = new LinkedHashMap<>();
             estimates.put(one.name, one.dice);
-            estimates.put(one.name + " / " + UNetScore.REAL_ALL, one.fractionOfRealAll);
-            estimates.put(one.name + " - " + UNetScore.ASYNDGAN, one.minusAsyndgan);
+            estimates.put(one.name + " / " + TrainingSet.REAL_ALL.name(), one.fractionOfRealAll);
+            estimates.put(one.name + " - " + TrainingSet.ASYNDGAN.name(), one.minusAsyndgan);
             rows.addAll(csvRows("all", "all", patients, estimates));
         }
         for (Site site : sites) {
@@ -182,7 +182,12 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     /** One U-Net on all test patients. */
-    public record Overall(String name, Estimate dice, Estimate fractionOfRealAll, Estimate minusAsyndgan) {}
+    public record Overall(String name, Estimate dice, Estimate fractionOfRealAll, Estimate minusAsyndgan) {
+
+        boolean isOf(TrainingSet set) {
+            return name.equals(set.name());
+        }
+    }
 
     /** A site's U-Nets on its own test patients, and on those of all other sites together. */
     public record Site(String name, Choice ownPatients, Choice otherPatients) {
@@ -224,10 +229,10 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
 
     private record TestPatients(List<UNetScore> scores, Predicate<String> includesSite) {
 
-        Choice choiceOf(String site) {
-            PatientBootstrap own = dice(UNetScore.REAL + site);
-            PatientBootstrap synthetic = dice(UNetScore.ASYNDGAN);
-            PatientBootstrap both = dice(UNetScore.BOTH + site);
+        Choice choiceOf(List<String> ownSites) {
+            PatientBootstrap own = dice(new TrainingSet(Kind.OWN, ownSites));
+            PatientBootstrap synthetic = dice(TrainingSet.ASYNDGAN);
+            PatientBootstrap both = dice(new TrainingSet(Kind.BOTH, ownSites));
             return new Choice(
                     count(),
                     own.estimate(),
@@ -241,9 +246,9 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             return in(scores.get(0)).size();
         }
 
-        PatientBootstrap dice(String name) {
+        PatientBootstrap dice(TrainingSet set) {
             return PatientBootstrap.ofDice(scores.stream()
-                    .filter(score -> score.name().equals(name))
+                    .filter(score -> score.trainedOn().equals(set))
                     .map(this::in)
                     .toList());
         }

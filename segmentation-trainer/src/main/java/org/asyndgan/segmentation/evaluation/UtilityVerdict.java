@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.Utility.Choice;
 import org.asyndgan.segmentation.evaluation.Utility.Overall;
 import org.asyndgan.segmentation.evaluation.Utility.Site;
@@ -14,18 +14,18 @@ import org.asyndgan.segmentation.evaluation.Utility.Site;
 final class UtilityVerdict {
 
     private static final Map<String, String> ALTERNATIVES = Map.of(
-            UNetScore.REAL_ALL,
+            TrainingSet.REAL_ALL.name(),
             "All real images together give",
-            TrainingSet.PAINTED,
+            TrainingSet.PAINTED.name(),
             "Painted masks without a GAN give",
-            TrainingSet.FEDAVG,
+            TrainingSet.FEDAVG.name(),
             "A federated U-Net gives");
 
     private UtilityVerdict() {}
 
     static String of(Utility utility) {
         Optional<Overall> ours = utility.overall().stream()
-                .filter(one -> one.name().equals(UNetScore.ASYNDGAN))
+                .filter(one -> one.isOf(TrainingSet.ASYNDGAN))
                 .findFirst();
         if (ours.isEmpty()) {
             return "The run has no score for AsynDGAN’s images.";

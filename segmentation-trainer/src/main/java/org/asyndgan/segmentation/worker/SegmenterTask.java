@@ -32,6 +32,8 @@ import org.asyndgan.segmentation.algorithm.SampleInbox;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 
 /**
@@ -44,6 +46,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Masks with fewer foreground pixels may be equal by chance. */
     private static final int MIN_TELLING_PIXELS = 50;
+
+    private static final List<Kind> ORDER = List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH);
 
     private static final String REVISION = "data set revision";
 
@@ -59,7 +63,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final SampleFile received;
     private final List<UNetScore> scores = new ArrayList<>();
     private List<TrainingSample> synthetic = List.of();
-    private SampleSource source = SampleSource.SYNTHETIC;
+    private Kind kind = ORDER.get(0);
     private SegmentationTraining training;
     private SnapshotSchedule snapshots;
     private Optional<String> initialWeights;
@@ -100,7 +104,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 .with("label map", properties.labelMap())
                 .with("validation samples", real.validation().size());
         // The folder name depends on the real cases, so changing them restarts training.
-        Path folder = source == SampleSource.SYNTHETIC ? state : state.resolve(source.prefix + real.trainingHash());
+        Path folder = kind == Kind.ASYNDGAN ? state : state.resolve(kind.prefix() + real.trainingHash());
         snapshots = new SnapshotSchedule(
                 new SnapshotFolder(folder, identity, telemetry::warn), System::nanoTime, telemetry);
         training.recover(snapshots);
@@ -163,33 +167,35 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private void step() {
         double loss = training.step();
-        telemetry.stepped(name(), training.steps(), loss, training.validationDice());
+        telemetry.stepped(trainedOn(), training.steps(), loss, training.validationDice());
         if (snapshots.isDue() || training.isFinished()) {
             snapshots.save(training.steps(), training.snapshot());
         }
     }
 
     private void score() {
-        UNetScore score = training.score(name(), test);
+        UNetScore score = training.score(trainedOn(), test);
         write(score);
         scores.add(score);
         telemetry.scored(score);
         if (!isDone()) {
-            source = source == SampleSource.SYNTHETIC ? SampleSource.REAL : SampleSource.BOTH;
+            kind = ORDER.get(scores.size());
             training.close();
             training = new SegmentationTraining(run, real.validation());
             recover();
-            training.learnFrom(source == SampleSource.BOTH ? synthetic : List.of(), real.training());
+            training.learnFrom(kind == Kind.BOTH ? synthetic : List.of(), real.training());
         }
     }
 
     private void write(UNetScore score) {
         Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(training.chosenStep())));
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
-        String file = source == SampleSource.SYNTHETIC ? SegmentationTrainer.NETWORK_FILE : name() + ".safetensors";
+        String file = kind == Kind.ASYNDGAN
+                ? SegmentationTrainer.NETWORK_FILE
+                : trainedOn().name() + ".safetensors";
         try {
             NetworkFile.of("segmentation", run, training.parameters(), metadata).writeTo(state.resolve(file));
-            if (source == SampleSource.SYNTHETIC) {
+            if (kind == Kind.ASYNDGAN) {
                 score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
             }
         } catch (IOException e) {
@@ -201,16 +207,14 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         }
     }
 
-    private String name() {
-        return source.prefix
-                + (source == SampleSource.SYNTHETIC
-                        ? ""
-                        : String.join("+", real.trainingBySite().keySet()));
+    private TrainingSet trainedOn() {
+        return new TrainingSet(
+                kind, kind.isPerSite() ? List.copyOf(real.trainingBySite().keySet()) : List.of());
     }
 
     @Override
     public boolean isDone() {
-        return scores.size() == (real.trainingBySite().isEmpty() ? 1 : SampleSource.values().length);
+        return scores.size() == (real.trainingBySite().isEmpty() ? 1 : ORDER.size());
     }
 
     @Override
@@ -233,17 +237,5 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     public void close() {
         received.close();
         training.close();
-    }
-
-    private enum SampleSource {
-        SYNTHETIC(UNetScore.ASYNDGAN),
-        REAL(UNetScore.REAL),
-        BOTH(UNetScore.BOTH);
-
-        private final String prefix;
-
-        SampleSource(String prefix) {
-            this.prefix = prefix;
-        }
     }
 }

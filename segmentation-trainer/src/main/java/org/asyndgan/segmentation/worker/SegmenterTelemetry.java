@@ -15,6 +15,7 @@ import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Pace;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 
@@ -89,9 +90,9 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         at(TRAINING, fromStep).step(run.steps()).with("samples", samples).emit();
     }
 
-    void stepped(String network, long step, double loss, OptionalDouble validationDice) {
-        if (!network.equals(UNetScore.ASYNDGAN)) {
-            at(TRAINED_ON_REAL, step).local("network", network).emit();
+    void stepped(TrainingSet trainedOn, long step, double loss, OptionalDouble validationDice) {
+        if (!trainedOn.equals(TrainingSet.ASYNDGAN)) {
+            at(TRAINED_ON_REAL, step).local("network", trainedOn.name()).emit();
             return;
         }
         pace.tick();
@@ -111,7 +112,7 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         Map<String, SegmentationScore> classes = all.classes().size() > 1 ? all.classes() : Map.of();
         log(scored.name(), ALL, all);
         classes.forEach((name, score) -> log(scored.name(), name, score));
-        if (scored.name().equals(UNetScore.ASYNDGAN)) {
+        if (scored.trainedOn().equals(TrainingSet.ASYNDGAN)) {
             measure(ALL, ALL, all);
             scored.sites().forEach((site, score) -> measure(site, ALL, score));
             classes.forEach((name, score) -> measure(ALL, name, score));

@@ -1,10 +1,13 @@
 package org.asyndgan.segmentation.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.segmentation.evaluation.TestScores.both;
+import static org.asyndgan.segmentation.evaluation.TestScores.own;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 import org.junit.jupiter.api.Test;
@@ -12,12 +15,12 @@ import org.junit.jupiter.api.Test;
 class ScoreTableTest {
 
     private final ScoreTable table = new ScoreTable(List.of(
-            score("real-all", 0.9),
-            score("real-cs", 0.5),
-            score("real-du", 0.75),
-            score("asyndgan", 0.6),
-            score("asyndgan", 0.8),
-            score("asyndgan+real-cs", 0.85)));
+            score(TrainingSet.REAL_ALL, 0.9),
+            score(own("cs"), 0.5),
+            score(own("du"), 0.75),
+            score(TrainingSet.ASYNDGAN, 0.6),
+            score(TrainingSet.ASYNDGAN, 0.8),
+            score(both("cs"), 0.85)));
 
     @Test
     void givesMeanAndDeviationOverSeeds() {
@@ -36,28 +39,28 @@ class ScoreTableTest {
     @Test
     void testsThePapersClaimsForEachClass() {
         ScoreTable scores = new ScoreTable(List.of(
-                score("real-all", 0.8),
-                score("real-a", 0.5),
-                score("real-b", 0.7),
-                score("asyndgan", 0.6),
-                score("asyndgan+real-a", 0.65),
-                score("asyndgan+real-b", 0.65)));
+                score(TrainingSet.REAL_ALL, 0.8),
+                score(own("a"), 0.5),
+                score(own("b"), 0.7),
+                score(TrainingSet.ASYNDGAN, 0.6),
+                score(both("a"), 0.65),
+                score(both("b"), 0.65)));
 
         assertThat(scores.claims().rows().get(0)).containsExactly("a<b", "0.600", "0.750", "0.600", "1 of 2");
-        assertThat(new ScoreTable(List.of(score("real-a", 0.5))).claims().rows().get(0))
+        assertThat(new ScoreTable(List.of(score(own("a"), 0.5))).claims().rows().get(0))
                 .containsExactly("a<b", "-", "-", "0.500", "-");
     }
 
     @Test
     void comparesNoTrainingSetWithFewerSeedsAndSaysHowManySitesItAverages() {
         ScoreTable unfinished = new ScoreTable(List.of(
-                score("real-all", 0.8),
-                score("real-a", 0.5),
-                score("real-a", 0.5),
-                score("real-b", 0.7),
-                score("asyndgan", 0.6),
-                score("asyndgan", 0.6),
-                score("asyndgan+real-a", 0.65)));
+                score(TrainingSet.REAL_ALL, 0.8),
+                score(own("a"), 0.5),
+                score(own("a"), 0.5),
+                score(own("b"), 0.7),
+                score(TrainingSet.ASYNDGAN, 0.6),
+                score(TrainingSet.ASYNDGAN, 0.6),
+                score(both("a"), 0.65)));
 
         assertThat(unfinished.claims().rows().get(0)).containsExactly("a<b", "0.600", "-", "0.500", "-");
         assertThat(unfinished.claims().header()).contains("mean of single sites (1)");
@@ -71,9 +74,9 @@ class ScoreTableTest {
                 .containsExactly("| a     | b   |", "| ---   | --- |", "| wider | 1   |");
     }
 
-    private static UNetScore score(String name, double dice) {
+    private static UNetScore score(TrainingSet trainedOn, double dice) {
         var classes = new TreeMap<>(Map.of("a<b", measures(5, dice, Map.of()), "rare", measures(0, 0, Map.of())));
-        return new UNetScore(name, 40, measures(5, dice, classes), Map.of(), Map.of());
+        return new UNetScore(trainedOn, 40, measures(5, dice, classes), Map.of(), Map.of());
     }
 
     private static SegmentationScore measures(int images, double dice, Map<String, SegmentationScore> classes) {

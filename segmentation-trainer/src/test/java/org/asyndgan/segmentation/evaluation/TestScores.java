@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
 import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
@@ -30,10 +32,18 @@ public final class TestScores {
         return new PatientScore.Result(pixels, 6.25, new ObjectMetrics(0.8, 0.7));
     }
 
+    static TrainingSet own(String... sites) {
+        return new TrainingSet(Kind.OWN, List.of(sites));
+    }
+
+    static TrainingSet both(String site) {
+        return new TrainingSet(Kind.BOTH, List.of(site));
+    }
+
     /** A U-Net that scores the same on all five patients of a site. */
-    public static UNetScore uNet(String name, double mercy, double stMary) {
+    public static UNetScore uNet(TrainingSet trainedOn, double mercy, double stMary) {
         return UNetScore.of(
-                name,
+                trainedOn,
                 96,
                 Map.of(
                         "mercy",

@@ -1,24 +1,27 @@
 package org.asyndgan.segmentation.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.segmentation.evaluation.TestScores.both;
+import static org.asyndgan.segmentation.evaluation.TestScores.own;
 import static org.asyndgan.segmentation.evaluation.TestScores.patients;
 import static org.asyndgan.segmentation.evaluation.TestScores.uNet;
 
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.junit.jupiter.api.Test;
 
 class UtilityTest {
 
     private final Utility utility = Utility.of(List.of(
-            uNet("asyndgan", 0.7, 0.7),
-            uNet("fedavg", 0.8, 0.8),
-            uNet("painted", 0.6, 0.6),
-            uNet("real-mercy", 0.8, 0.1),
-            uNet("real-st-mary", 0.2, 0.9),
-            uNet("asyndgan+real-mercy", 0.85, 0.6),
-            uNet("asyndgan+real-st-mary", 0.6, 0.88)));
+            uNet(TrainingSet.ASYNDGAN, 0.7, 0.7),
+            uNet(TrainingSet.FEDAVG, 0.8, 0.8),
+            uNet(TrainingSet.PAINTED, 0.6, 0.6),
+            uNet(own("mercy"), 0.8, 0.1),
+            uNet(own("st-mary"), 0.2, 0.9),
+            uNet(both("mercy"), 0.85, 0.6),
+            uNet(both("st-mary"), 0.6, 0.88)));
 
     @Test
     void reportsThatOwnImagesWinOnOwnPatientsAlthoughTheyLoseOnAll() {
@@ -36,7 +39,8 @@ class UtilityTest {
     @Test
     void reportsThatFedAvgTrainsMoreOnlyIfItIsShown() {
         assertThat(List.of(utility.markdown(), utility.html())).allMatch(text -> text.contains("N times"));
-        assertThat(Utility.of(List.of(uNet("asyndgan", 1, 1))).markdown()).doesNotContain("fedavg");
+        assertThat(Utility.of(List.of(uNet(TrainingSet.ASYNDGAN, 1, 1))).markdown())
+                .doesNotContain("fedavg");
     }
 
     @Test
@@ -54,8 +58,8 @@ class UtilityTest {
 
     @Test
     void doesNotCallADifferenceWithinItsIntervalClear() {
-        var synthetic = UNetScore.of("asyndgan", 1, Map.of("a", patients(0.5, 0.5, 0.5, 0.5, 0.5)));
-        var own = UNetScore.of("real-a", 1, Map.of("a", patients(0.1, 0.9, 0.2, 0.9, 0.5)));
+        var synthetic = UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients(0.5, 0.5, 0.5, 0.5, 0.5)));
+        var own = UNetScore.of(own("a"), 1, Map.of("a", patients(0.1, 0.9, 0.2, 0.9, 0.5)));
 
         assertThat(Utility.of(List.of(synthetic, own)).verdict())
                 .endsWith("beat the synthetic ones (by 0.020, which may be chance).");
@@ -63,7 +67,7 @@ class UtilityTest {
 
     @Test
     void findsTheOwnPatientsOfJoinedSitesAndNoneOfASiteWithoutTests() {
-        assertThat(Utility.of(List.of(uNet("real-mercy+st-mary", 1, 1), uNet("real-mary", 1, 1)))
+        assertThat(Utility.of(List.of(uNet(own("mercy", "st-mary"), 1, 1), uNet(own("mary"), 1, 1)))
                         .sites())
                 .extracting(site -> site.ownPatients().patients())
                 .containsExactly(0, 10);
@@ -72,8 +76,8 @@ class UtilityTest {
     @Test
     void poolsFoldsByPatientAndNotByFold() {
         UNetScore pooled = UNetScore.ofFolds(List.of(
-                UNetScore.of("x", 1, Map.of("a", patients(1, 1), "b", patients(1))),
-                UNetScore.of("x", 1, Map.of("b", patients(0)))));
+                UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients(1, 1), "b", patients(1))),
+                UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("b", patients(0)))));
 
         assertThat(pooled.dice()).isEqualTo(0.75);
         assertThat(pooled.sites().get("b").dice()).isEqualTo(0.5);

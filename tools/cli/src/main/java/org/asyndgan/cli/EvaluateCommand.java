@@ -23,11 +23,12 @@ import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -147,8 +148,8 @@ public final class EvaluateCommand implements Runnable {
                 Comparison.ofBaselines(settings.run(), settings.data(), settings.summary(), cache.path());
         long total = settings.run().segmentation().steps();
         List<UNetScore> scores = new ArrayList<>();
-        for (String group : List.of(UNetScore.ASYNDGAN, "real-sites", "asyndgan+real-sites")) {
-            for (TrainingSet set : TrainingSet.named(List.of(group), settings.sites())) {
+        for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH)) {
+            for (TrainingSet set : TrainingSet.of(kind, settings.sites())) {
                 screen.stage("U-Net on " + set.name());
                 scores.add(comparison.score(
                         set,

@@ -26,6 +26,7 @@ import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class DatasetCommandIT {
             List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
             RunAdmin.open(link, run, sites);
             Path scores = folder.resolve("score.json");
-            new UNetScore(UNetScore.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
+            new UNetScore(TrainingSet.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
             String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
 
             assertThat(outputOf(dataset)).contains("has not published", "ADG-712");

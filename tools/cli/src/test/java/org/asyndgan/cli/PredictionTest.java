@@ -30,6 +30,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 import org.asyndgan.segmentation.prediction.Prediction;
 import org.junit.jupiter.api.BeforeEach;
@@ -326,7 +327,8 @@ class PredictionTest {
             learn(training, run, 0);
             List<SiteFolder> sites =
                     DatasetFolder.open(folder.resolve("mercy"), HeldOut.ALL).sites();
-            reported = training.score("test", new TestSet(run, sites, 0)).score();
+            reported = training.score(TrainingSet.ASYNDGAN, new TestSet(run, sites, 0))
+                    .score();
         }
 
         assertThat(predict().exitCode()).isZero();

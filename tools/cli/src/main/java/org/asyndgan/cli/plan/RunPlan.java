@@ -16,7 +16,7 @@ import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 
 /**
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.

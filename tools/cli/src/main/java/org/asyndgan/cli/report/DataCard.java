@@ -15,6 +15,7 @@ import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
@@ -249,7 +250,7 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
     private String scoresOnAllPatients() {
         return scores.stream()
                 .sorted(Comparator.comparingDouble(UNetScore::dice).reversed())
-                .map(uNet -> "| " + trainedOn(uNet.name()) + " | " + uNet.samples() + " | "
+                .map(uNet -> "| " + trainedOn(uNet.trainedOn()) + " | " + uNet.samples() + " | "
                         + TextTable.decimal(uNet.dice(), 3) + " | "
                         + TextTable.decimal(uNet.score().hd95(), 1) + " |")
                 .collect(Collectors.joining(
@@ -264,11 +265,13 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
                         ""));
     }
 
-    private static String trainedOn(String uNet) {
-        return switch (uNet) {
-            case UNetScore.ASYNDGAN -> "this data set";
-            case UNetScore.REAL_ALL -> "all sites' real images";
-            default -> (uNet.startsWith(UNetScore.BOTH) ? "this data set and " : "") + "one site's real images";
+    private static String trainedOn(TrainingSet set) {
+        return switch (set.kind()) {
+            case ASYNDGAN -> "this data set";
+            case REAL_ALL -> "all sites' real images";
+            case OWN -> "one site's real images";
+            case BOTH -> "this data set and one site's real images";
+            default -> set.name();
         };
     }
 

@@ -14,9 +14,10 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
 
 /**
  * Trains the U-Nets that need real images in background threads. Those on real images alone use the CPU while the GAN's
@@ -45,7 +46,7 @@ final class Baselines implements AutoCloseable {
 
     /** Adds each site's U-Net on both kinds of images. The samples must stay readable until this is closed. */
     void addCombined(LocalData data, List<TrainingSample> synthetic) {
-        for (TrainingSet set : TrainingSet.combined(data.siteNames())) {
+        for (TrainingSet set : TrainingSet.of(Kind.BOTH, data.siteNames())) {
             scores.add(CompletableFuture.supplyAsync(() -> score(set, synthetic), threads));
         }
     }

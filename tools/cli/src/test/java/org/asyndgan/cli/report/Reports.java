@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.protocol.SiteShare;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
 import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
@@ -15,16 +17,16 @@ import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 /** Made-up reports of three sites. */
 final class Reports {
 
-    static final UNetScore OURS = uNet("asyndgan", 0.842);
-    static final UNetScore POOLED = uNet("real-all", 0.880);
-    static final UNetScore MERCY = uNet("real-mercy", 0.811);
-    static final UNetScore OTHER = uNet("real-st-mary", 0.705);
+    static final UNetScore OURS = uNet(TrainingSet.ASYNDGAN, 0.842);
+    static final UNetScore POOLED = uNet(TrainingSet.REAL_ALL, 0.880);
+    static final UNetScore MERCY = uNet(new TrainingSet(Kind.OWN, List.of("mercy")), 0.811);
+    static final UNetScore OTHER = uNet(new TrainingSet(Kind.OWN, List.of("st-mary")), 0.705);
 
     private Reports() {}
 
-    static UNetScore uNet(String name, double dice) {
+    static UNetScore uNet(TrainingSet trainedOn, double dice) {
         List<PatientScore> five = patients(dice, dice, dice, dice, dice);
-        return UNetScore.of(name, 96, Map.of("mercy", five, "st-mary", five));
+        return UNetScore.of(trainedOn, 96, Map.of("mercy", five, "st-mary", five));
     }
 
     static List<PatientScore> patients(double... dice) {

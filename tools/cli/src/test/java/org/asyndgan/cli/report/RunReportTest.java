@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,9 @@ class RunReportTest {
         assertThat(json.at("/sites/0").fieldNames())
                 .toIterable()
                 .containsExactly("name", "images", "batches", "gradients", "bytesIn", "bytesOut", "share");
-        assertThat(json.at("/scores/0").fieldNames()).toIterable().containsExactly("name", "samples", "score", "sites");
+        assertThat(json.at("/scores/0").fieldNames())
+                .toIterable()
+                .containsExactly("name", "trainedOn", "samples", "score", "sites");
         assertThat(json.at("/scores/0/score").fieldNames())
                 .toIterable()
                 .contains("patients", "dice", "sensitivity", "specificity", "hd95", "classes");
@@ -88,7 +91,7 @@ class RunReportTest {
         SegmentationScore none = new SegmentationScore(
                 0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Map.of());
         UNetScore uNet = new UNetScore(
-                "asyndgan",
+                TrainingSet.ASYNDGAN,
                 96,
                 Reports.score(0.5, Map.of("64", Reports.score(0.613, Map.of()), "255", none)),
                 Map.of(),

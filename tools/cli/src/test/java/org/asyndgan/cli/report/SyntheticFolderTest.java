@@ -30,6 +30,8 @@ import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,8 +151,10 @@ class SyntheticFolderTest {
     void withholdsScoresFromWhichAPatientsCouldBeDerived() {
         var patients = Map.of("a", Reports.patients(0.123), "b", Reports.patients(0.9, 0.9, 0.9));
         var first = TestSamples.sample(PICTURES, 0, 1, ORIGIN);
-        var twoSites = List.of(UNetScore.of("asyndgan", 1, patients), UNetScore.of("real-b", 1, patients));
-        var onePatient = List.of(UNetScore.of("asyndgan", 1, Map.of("a", patients.get("a"))));
+        var twoSites = List.of(
+                UNetScore.of(TrainingSet.ASYNDGAN, 1, patients),
+                UNetScore.of(new TrainingSet(Kind.OWN, List.of("b")), 1, patients));
+        var onePatient = List.of(UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients.get("a"))));
 
         assertThat(new DataCard(PICTURES, first, 1, twoSites, "").text())
                 .contains("0.706", "withheld")

@@ -7,6 +7,7 @@ import static org.asyndgan.cli.report.Reports.OURS;
 import static org.asyndgan.cli.report.Reports.POOLED;
 
 import java.util.List;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class VerdictTest {
 
     @Test
     void saysSoWhenASiteDoesBetterAlone() {
-        UNetScore weak = Reports.uNet("asyndgan", 0.7);
+        UNetScore weak = Reports.uNet(TrainingSet.ASYNDGAN, 0.7);
 
         assertThat(Reports.of(weak, POOLED, MERCY, OTHER).verdict())
                 .contains("own patients, its own images beat the synthetic ones at 2 of 2 sites");

@@ -17,6 +17,7 @@ import org.asyndgan.lab.experiment.SyntheticSources.GanResult;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.FederatedTraining;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.Comparison.UNetResult;
@@ -28,13 +29,12 @@ import org.asyndgan.segmentation.evaluation.LineChart.Curve;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.ScoreTable;
 import org.asyndgan.segmentation.evaluation.TextTable;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
 import org.asyndgan.segmentation.evaluation.Utility;
 
 /** Runs a {@link Comparison} per seed and fold, and updates the report and its tables incrementally. */
 public final class Experiment {
 
-    private static final String POOLED_GAN_NOTE = TrainingSet.POOLED_GAN
+    private static final String POOLED_GAN_NOTE = TrainingSet.POOLED_GAN.name()
             + " has one style and one discriminator, whereas AsynDGAN has one of each per site by default. Their"
             + " difference therefore does not measure the effect of distributed training.";
 
@@ -99,7 +99,7 @@ public final class Experiment {
     private void compare(List<TrainingSet> sets, long seed, int fold, ExperimentObserver observer) {
         List<TrainingSet> missing = sets.stream()
                 .filter(set -> folderOf(fold)
-                        .find(UNetResult.file(set.name(), seed), UNetResult.class)
+                        .find(UNetResult.file(set, seed), UNetResult.class)
                         .isEmpty())
                 .toList();
         if (missing.isEmpty()) {
@@ -151,11 +151,11 @@ public final class Experiment {
     public TextTable traffic() {
         TrafficTable table = new TrafficTable();
         for (long seed : seeds) {
-            for (GanResult gan : results(GanResult.file(UNetScore.ASYNDGAN, seed), GanResult.class)) {
-                table.add(UNetScore.ASYNDGAN, gan.exchanged(), gan.datasetBytes());
+            for (GanResult gan : results(GanResult.file(TrainingSet.ASYNDGAN, seed), GanResult.class)) {
+                table.add(TrainingSet.ASYNDGAN.name(), gan.exchanged(), gan.datasetBytes());
             }
             for (UNetResult uNet : results(UNetResult.file(TrainingSet.FEDAVG, seed), UNetResult.class)) {
-                table.add(TrainingSet.FEDAVG, uNet.exchanged(), 0);
+                table.add(TrainingSet.FEDAVG.name(), uNet.exchanged(), 0);
             }
         }
         return table.means();
@@ -168,7 +168,7 @@ public final class Experiment {
         Map<String, Curve> losses = new LinkedHashMap<>();
         for (TrainingSet set : TrainingSet.all(folds.get(0).sites())) {
             for (long seed : seeds) {
-                List<UNetResult> results = results(UNetResult.file(set.name(), seed), UNetResult.class);
+                List<UNetResult> results = results(UNetResult.file(set, seed), UNetResult.class);
                 if (results.size() == folds.size()) {
                     scores.add(UNetScore.ofFolds(
                             results.stream().map(UNetResult::score).toList()));
@@ -193,14 +193,14 @@ public final class Experiment {
                 folds.get(0).epsilon().isPresent() ? Html.note("Only asyndgan has differential privacy.") : "",
                 Html.heading("Scores on held-out real images"),
                 table.html(),
-                losses.containsKey(TrainingSet.POOLED_GAN) ? Html.note(POOLED_GAN_NOTE) : "",
+                losses.containsKey(TrainingSet.POOLED_GAN.name()) ? Html.note(POOLED_GAN_NOTE) : "",
                 table.claims().html(),
                 traffic.rows().isEmpty() ? "" : Html.heading("Traffic") + traffic.html() + Html.note(TRAFFIC_NOTE),
                 Html.heading("U-Nets of the first seed and fold"),
                 Html.pictures(segmentations),
                 Html.note("Green: true positive. Orange: false negative. Blue: false positive."),
                 Html.grid(List.of(LineChart.figure("Training loss", "step", List.copyOf(losses.values())))),
-                section(UNetScore.ASYNDGAN),
+                section(TrainingSet.ASYNDGAN),
                 section(TrainingSet.POOLED_GAN),
                 section(TrainingSet.PAINTED),
                 Html.heading("Settings"),
@@ -212,7 +212,7 @@ public final class Experiment {
         folder.writeText("report.html", Html.page("AsynDGAN experiment", elements));
     }
 
-    private String section(String gan) {
+    private String section(TrainingSet gan) {
         Map<String, List<String>> pictures = new LinkedHashMap<>();
         List<String> charts = new ArrayList<>();
         for (long seed : seeds) {
@@ -227,7 +227,7 @@ public final class Experiment {
             });
         }
         String note = Html.note("The kernel distance to the real samples uses fixed random filters; lower is better.");
-        String title = gan.equals(TrainingSet.PAINTED) ? "Painted masks" : "GAN " + gan;
+        String title = gan.equals(TrainingSet.PAINTED) ? "Painted masks" : "GAN " + gan.name();
         return pictures.isEmpty() ? "" : Html.heading(title) + Html.pictures(pictures) + note + Html.grid(charts);
     }
 }

@@ -21,7 +21,7 @@ import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 
 /** The baseline without a GAN: the masks and styles of AsynDGAN's data set, painted with the sites' statistics. */
 final class PaintedDataset {
@@ -44,7 +44,7 @@ final class PaintedDataset {
                 .map(statistics::get)
                 .reduce(ClassStatistics::completedBy)
                 .orElseThrow();
-        Seed seed = new Seed(run.seed()).at(TrainingSet.PAINTED);
+        Seed seed = new Seed(run.seed()).at(TrainingSet.PAINTED.name());
         var renderer = new CaseRenderer(
                 run.with("generator.kind", GeneratorKind.REFINER), GeneratorArchitecture.Condition::painting);
         Map<SiteId, Style> styles = new TreeMap<>();

@@ -25,13 +25,13 @@ import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.LineChart.Curve;
 import org.asyndgan.segmentation.evaluation.Picture;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.TextTable;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
 
 /** Trains the GANs, or paints the masks, of one seed and fold. Finished data sets are cached in the folder. */
 final class SyntheticSources {
@@ -54,8 +54,8 @@ final class SyntheticSources {
     }
 
     /** Returns the samples of a {@linkplain TrainingSet#synthetic source}; {@code trial} names the seed and fold. */
-    List<TrainingSample> synthetic(String source, String trial, ExperimentObserver observer) {
-        String file = "pairs/" + source + "-seed" + run.seed() + ".json";
+    List<TrainingSample> synthetic(TrainingSet source, String trial, ExperimentObserver observer) {
+        String file = "pairs/" + source.name() + "-seed" + run.seed() + ".json";
         StoredCase[] stored = folder.computeIfAbsent(
                 file,
                 StoredCase[].class,
@@ -73,8 +73,8 @@ final class SyntheticSources {
         return store(TrainingSet.PAINTED, PaintedDataset.of(run, sites), List.of(), Map.of(), observer);
     }
 
-    private StoredCase[] trainGan(String gan, String trial, ExperimentObserver observer) {
-        observer.stage(trial + ": GAN " + gan);
+    private StoredCase[] trainGan(TrainingSet gan, String trial, ExperimentObserver observer) {
+        observer.stage(trial + ": GAN " + gan.name());
         try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
             List<TrainingSample> samples = training.finish(observer);
             training.copyCheckResults().forEach(observer::note);
@@ -83,7 +83,7 @@ final class SyntheticSources {
     }
 
     private StoredCase[] store(
-            String source,
+            TrainingSet source,
             List<TrainingSample> samples,
             List<Curve> losses,
             Map<String, ExchangedBytes> exchanged,
@@ -100,7 +100,7 @@ final class SyntheticSources {
                         .mapToLong(one -> (long) one.image.length + one.labels.length)
                         .sum());
         folder.writeJson(GanResult.file(source, run.seed()), result);
-        observer.note(source + ": kernel distance " + TextTable.decimal(result.distance(), 4));
+        observer.note(source.name() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
         return stored;
     }
 
@@ -158,8 +158,8 @@ final class SyntheticSources {
             Map<String, ExchangedBytes> exchanged,
             long datasetBytes) {
 
-        static String file(String gan, long seed) {
-            return "gans/" + gan + "-seed" + seed + ".json";
+        static String file(TrainingSet gan, long seed) {
+            return "gans/" + gan.name() + "-seed" + seed + ".json";
         }
     }
 

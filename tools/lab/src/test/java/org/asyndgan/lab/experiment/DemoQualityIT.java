@@ -16,7 +16,7 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +45,7 @@ class DemoQualityIT {
                 uNet.step();
             }
             double dice =
-                    uNet.score(UNetScore.ASYNDGAN, new TestSet(run, sites, 0)).dice();
+                    uNet.score(TrainingSet.ASYNDGAN, new TestSet(run, sites, 0)).dice();
 
             System.out.println("Dice of the demo: " + dice);
             assertThat(dice).isGreaterThan(MIN_DICE);

@@ -26,11 +26,11 @@ import org.asyndgan.lab.experiment.SyntheticSources.GanResult;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
-import org.asyndgan.segmentation.evaluation.TrainingSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,12 +108,12 @@ class ExperimentTest {
         var sources = new SyntheticSources(
                 settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()));
 
-        List<TrainingSample> painted = sources.synthetic("painted", "", observer);
+        List<TrainingSample> painted = sources.synthetic(TrainingSet.PAINTED, "", observer);
 
         assertThat(painted)
                 .extracting(TrainingSample::labels)
                 .hasSize(25)
-                .isEqualTo(sources.synthetic("asyndgan", "", observer).stream()
+                .isEqualTo(sources.synthetic(TrainingSet.ASYNDGAN, "", observer).stream()
                         .map(TrainingSample::labels)
                         .toList());
         for (TrainingSample sample : painted) {
@@ -270,7 +270,9 @@ class ExperimentTest {
 
     private GanResult gan(String out) {
         run(out, 1, "asyndgan");
-        return results(out).find(GanResult.file("asyndgan", 1), GanResult.class).orElseThrow();
+        return results(out)
+                .find(GanResult.file(TrainingSet.ASYNDGAN, 1), GanResult.class)
+                .orElseThrow();
     }
 
     private List<UNetScore> run(String out, int seeds, String... sets) {

@@ -1,4 +1,4 @@
-package org.asyndgan.segmentation.evaluation;
+package org.asyndgan.segmentation.algorithm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

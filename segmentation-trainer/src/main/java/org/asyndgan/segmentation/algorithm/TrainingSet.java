@@ -1,0 +1,135 @@
+package org.asyndgan.segmentation.algorithm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+
+/**
+ * The training data of one U-Net in a comparison.
+ *
+ * @param ownSites the site whose U-Net this is, or several if one trainer holds their folders; empty if the kind of
+ *     U-Net belongs to no site
+ */
+public record TrainingSet(Kind kind, List<String> ownSites) {
+
+    public static final TrainingSet REAL_ALL = new TrainingSet(Kind.REAL_ALL, List.of());
+    public static final TrainingSet FEDAVG = new TrainingSet(Kind.FEDAVG, List.of());
+    public static final TrainingSet PAINTED = new TrainingSet(Kind.PAINTED, List.of());
+    public static final TrainingSet POOLED_GAN = new TrainingSet(Kind.POOLED_GAN, List.of());
+    public static final TrainingSet ASYNDGAN = new TrainingSet(Kind.ASYNDGAN, List.of());
+
+    public TrainingSet {
+        ownSites = List.copyOf(ownSites);
+        if (ownSites.isEmpty() == kind.isPerSite()) {
+            throw new IllegalArgumentException("A training set of kind " + kind + " cannot belong to " + ownSites);
+        }
+    }
+
+    /** Returns the set of a kind for each site, or its only set if it belongs to no site. */
+    public static List<TrainingSet> of(Kind kind, List<String> sites) {
+        return kind.isPerSite()
+                ? sites.stream()
+                        .map(site -> new TrainingSet(kind, List.of(site)))
+                        .toList()
+                : List.of(new TrainingSet(kind, List.of()));
+    }
+
+    /** Returns every set, in the order of the table. */
+    public static List<TrainingSet> all(List<String> sites) {
+        List<TrainingSet> all = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            all.addAll(of(kind, sites));
+        }
+        return all;
+    }
+
+    /** Returns one baseline per site and, if there are several sites, one for all of them. */
+    public static List<TrainingSet> baselines(List<String> sites) {
+        List<TrainingSet> baselines = new ArrayList<>(sites.size() > 1 ? List.of(REAL_ALL) : List.of());
+        baselines.addAll(of(Kind.OWN, sites));
+        return baselines;
+    }
+
+    /**
+     * Returns the sets with these names, in the order of the table.
+     *
+     * @param names {@code all} selects every set, and {@code sites} in place of a site's name selects every site
+     * @param sites the site names; must not be empty
+     * @throws CodedException ADG-621 if a name is unknown
+     */
+    public static List<TrainingSet> named(List<String> names, List<String> sites) {
+        List<TrainingSet> all = all(sites);
+        for (String name : names) {
+            if (all.stream().noneMatch(set -> set.matches(name))) {
+                throw new CodedException(
+                        ErrorCode.UNKNOWN_TRAINING_SET,
+                        "--train-on " + name + " is unknown. Choose from "
+                                + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
+                                + "; real-sites, asyndgan+real-sites and all each select several sets.");
+            }
+        }
+        return all.stream().filter(set -> names.stream().anyMatch(set::matches)).toList();
+    }
+
+    private boolean matches(String wanted) {
+        return wanted.equals("all")
+                || wanted.equals(name())
+                || (kind.isPerSite() && wanted.equals(kind.prefix + "sites"));
+    }
+
+    /** The name in flags, files and tables, such as {@code real-all} or {@code asyndgan+real-cs}. */
+    public String name() {
+        return kind.prefix + owner();
+    }
+
+    /** The name of the site whose U-Net this is; several are joined with a plus. */
+    public String owner() {
+        return String.join("+", ownSites);
+    }
+
+    /** Returns the purely synthetic set whose samples this one uses, if any. */
+    public Optional<TrainingSet> synthetic() {
+        return switch (kind) {
+            case REAL_ALL, OWN, FEDAVG -> Optional.empty();
+            case PAINTED, POOLED_GAN, ASYNDGAN -> Optional.of(this);
+            case BOTH -> Optional.of(ASYNDGAN);
+        };
+    }
+
+    /** What a U-Net is trained on. */
+    public enum Kind {
+        /** The pooled real images of all sites. */
+        REAL_ALL("real-all"),
+        /** A site's own real images. */
+        OWN("real-"),
+        /** The real images of all sites, by federated averaging. */
+        FEDAVG("fedavg"),
+        /** Painted masks, without a GAN. */
+        PAINTED("painted"),
+        /** The images of one GAN that was trained on the pooled real images. */
+        POOLED_GAN("syn-all"),
+        /** AsynDGAN's synthetic images only. */
+        ASYNDGAN("asyndgan"),
+        /** AsynDGAN's images, and then a site's own. */
+        BOTH("asyndgan+real-");
+
+        private final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+
+        /** The name of its training sets, without that of a site. */
+        public String prefix() {
+            return prefix;
+        }
+
+        /** Whether each site has its own U-Net of this kind. */
+        public boolean isPerSite() {
+            return this == OWN || this == BOTH;
+        }
+    }
+}
