@@ -35,7 +35,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
         return of(run, shared(run, dataset, secret, account), secret, account);
     }
 
-    /** Creates a site that shares exactly these masks and their statistics. */
+    /** Creates a site that shares exactly these masks. */
     public static LocalSite of(RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account) {
         long weights = keyedRandomOf(run, masks.site(), secret)
                 .at("initial weights", 0)
@@ -49,12 +49,10 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
         return assemble(run, shared(run, dataset, secret, account), secret, account, network);
     }
 
-    /** Body masks and class statistics are derived from the images, and differential privacy does not cover them. */
+    /** Body masks are derived from the images, and differential privacy does not cover them. */
     private static SharedMasks shared(
             RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
-        return account.isPresent()
-                ? SharedMasks.of(run, dataset.withoutBody(), secret)
-                : SharedMasks.of(run, dataset, secret).withStatistics(run);
+        return SharedMasks.of(run, account.isPresent() ? dataset.withoutBody() : dataset, secret);
     }
 
     private static LocalSite assemble(

@@ -381,7 +381,7 @@ public final class SiteLoop {
 
     private void present() {
         CopyCheckStatus copies = copyCheck.map(CopyCheck::status).orElse(CopyCheckStatus.OFF);
-        outbox.present(discriminator.masks().manifest(session, participation, copies, discriminator.privacy()));
+        outbox.present(discriminator.masks().manifest(session, participation, copies, discriminator.privacy(), false));
     }
 
     private boolean isJoined() {

@@ -26,7 +26,7 @@ public enum AuditEvent {
     STATE,
     /** The site is about to share masks in a run for the first time. The text is the fingerprint of its data. */
     SHARING,
-    /** The details count the masks, numbers of class statistics, answers and events sent in a run so far. */
+    /** The details count the masks, answers and events sent in a run so far. */
     SENT,
     /** The run is finished, replaced, or has been absent for a day. This ends its approval. */
     CLOSED,

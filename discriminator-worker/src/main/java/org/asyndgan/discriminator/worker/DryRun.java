@@ -30,7 +30,6 @@ import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunEvent;
@@ -110,7 +109,7 @@ final class DryRun {
                 .map(ledgerState -> LedgerAccount.plan(properties, images, ledgerState)
                         .statement(ledgerState.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(
-                UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy);
+                UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy, false);
         String summary = summary(manifest, images, masks, folder);
         try {
             requireEmpty(folder);
@@ -215,7 +214,6 @@ final class DryRun {
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
                 body(properties, images) + sliceOrder(properties, run)
-                        + statistics(properties, run, manifest.statistics())
                         + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().hasPartialLabels()
                                 ? " Its masks tell which classes and slices are not annotated, and its gradients, which are zero there, the outline of ignored regions."
@@ -279,29 +277,6 @@ final class DryRun {
         return "It would publish the SLICE ORDER: which masks form a volume, and their distance."
                 + " The centre then has each scan's labels in 3-D."
                 + " --withhold-slice-order keeps the order at the site.\n";
-    }
-
-    private static String statistics(SiteProperties properties, RunSettings run, ClassStatistics statistics) {
-        if (!run.generatorNetwork().paints()) {
-            return "";
-        }
-        if (!properties.sharesStatistics()) {
-            return "The run asks for class statistics, but the site withholds them (withhold-statistics, or differential privacy)."
-                    + " Any that it has already sent in this run stay in use until it declines the run.\n";
-        }
-        long classes = statistics.entries().stream()
-                .map(ClassStatistics.Entry::classIndex)
-                .distinct()
-                .count();
-        return "It would publish CLASS STATISTICS, derived from the images' pixels: "
-                + counted(statistics.numbers(), "number")
-                + " for the mean intensity of " + classes + " of " + run.classes()
-                + " classes, and how it varies between and within patients."
-                + " Classes that fewer than " + ClassStatistics.MIN_PATIENTS
-                + " patients have are left out; without patient ids, images are counted."
-                + " Other sites and readers of the data set can estimate the numbers, and by comparing two runs the"
-                + " centre can find one patient's class means."
-                + " A dry run lists the numbers in manifest.json. --withhold-statistics keeps them at the site.\n";
     }
 
     private static String privacy(SiteManifest manifest) {

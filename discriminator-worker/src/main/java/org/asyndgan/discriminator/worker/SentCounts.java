@@ -14,17 +14,15 @@ final class SentCounts {
     private final RunSettings run;
     private final String sha256;
     private final int masks;
-    private final int statistics;
     private final LongSupplier answers;
     private final Map<String, String> atStart;
     private Map<String, String> recorded;
 
-    SentCounts(SiteDecisions decisions, RunSettings run, int masks, int statistics, LongSupplier answers) {
+    SentCounts(SiteDecisions decisions, RunSettings run, int masks, LongSupplier answers) {
         this.decisions = decisions;
         this.run = run;
         this.sha256 = SiteDecisions.sha256(run);
         this.masks = masks;
-        this.statistics = statistics;
         this.answers = answers;
         this.atStart = decisions.log().history().sent(sha256);
         this.recorded = atStart;
@@ -35,8 +33,6 @@ final class SentCounts {
         Map<String, String> totals = Map.of(
                 "masks",
                 Integer.toString(masks),
-                "statistics",
-                Integer.toString(Math.max(statistics, Integer.parseInt(atStart.getOrDefault("statistics", "0")))),
                 "answers",
                 Long.toString(answers.getAsLong()),
                 "events",

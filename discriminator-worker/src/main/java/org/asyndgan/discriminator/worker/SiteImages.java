@@ -170,14 +170,11 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
                         + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.");
     }
 
-    /** Returns the masks that the site would share, with the class statistics if it allows that. */
+    /** Returns the masks that the site would share. */
     SharedMasks shared(SiteProperties properties, byte[] secret) {
         SharedMasks masks = SharedMasks.of(run, dataset, secret);
         masks.requirePackedBytesAtMost(SharedMask.MAX_BYTES_PER_SITE);
-        if (properties.withholdSliceOrder()) {
-            masks = masks.withoutSliceOrder();
-        }
-        return properties.sharesStatistics() ? masks.withStatistics(run) : masks;
+        return properties.withholdSliceOrder() ? masks.withoutSliceOrder() : masks;
     }
 
     /** The patient id of each training image; empty if any is missing. */

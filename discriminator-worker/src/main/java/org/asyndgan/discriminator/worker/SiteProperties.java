@@ -34,9 +34,6 @@ public record SiteProperties(
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,
         @Flag("Does not share body masks, which show each patient's outline.") @Bindable(defaultValue = "false")
                 boolean withholdBody,
-        @Flag("Does not share the mean and spread of each class's intensities. Other sites' are used instead.")
-                @Bindable(defaultValue = "false")
-                boolean withholdStatistics,
         @Flag("Does not tell which slices form a volume. Synthetic volumes then take their shapes from other sites.")
                 @Bindable(defaultValue = "false")
                 boolean withholdSliceOrder,
@@ -101,11 +98,6 @@ public record SiteProperties(
     /** Whether body masks may leave the site. They are derived from the images, so epsilon would not cover them. */
     boolean sharesBody() {
         return !withholdBody && privacyEpsilon == null;
-    }
-
-    /** Whether class statistics may leave the site. Epsilon would not cover them either. */
-    boolean sharesStatistics() {
-        return !withholdStatistics && privacyEpsilon == null;
     }
 
     /** The copy check status that the site reports when it joins. */

@@ -159,7 +159,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                     DryRun.disclosure(
                             properties,
                             images,
-                            masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), privacy)),
+                            masks.manifest(
+                                    session, Participation.JOINED, properties.initialCopyCheck(), privacy, false)),
                     terms,
                     prepared.examples());
         } catch (CodedException | IllegalArgumentException e) {
@@ -275,12 +276,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 site.discriminator()::privacy,
                 next -> runs.changing(run, next),
                 runs::sending,
-                new SentCounts(
-                        decisions,
-                        run,
-                        site.masks().count(),
-                        site.masks().statistics().numbers(),
-                        sent::count)::record,
+                new SentCounts(decisions, run, site.masks().count(), sent::count)::record,
                 alarm -> view.refusedRun(
                         run.name(),
                         SiteTelemetry.explain(

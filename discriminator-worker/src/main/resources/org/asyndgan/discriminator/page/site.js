@@ -250,7 +250,6 @@ function showWire() {
     ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
     ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one per batch'],
     ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids and, for volumes, their order unless --withhold-slice-order is set'],
-    ['Outgoing: class statistics', number(facts.statistics), 'numbers for the mean and spread of intensities; see --withhold-statistics'],
     ['Outgoing: losses on real images', scores, 'with their scores and compute times; set by --send-real-scores'],
     ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
     ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],

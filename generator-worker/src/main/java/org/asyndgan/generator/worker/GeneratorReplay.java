@@ -63,12 +63,12 @@ public final class GeneratorReplay {
 
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
             Network network = resources.add(CentralGenerator.network(run));
-            InitialWeights.lookedUpIn(state, GeneratorWorker.WEIGHTS_FLAG, initialWeights)
-                    .assignTo(network.parameters(), GeneratorWorker.SHAPE_FLAGS);
+            InitialWeights initial = InitialWeights.lookedUpIn(state, GeneratorWorker.WEIGHTS_FLAG, initialWeights);
+            initial.assignTo(network.parameters(), GeneratorWorker.SHAPE_FLAGS);
 
             JournalReader journal = resources.add(new JournalReader(link, run));
             SnapshotFolder snapshots = new SnapshotFolder(state, TrainingIdentity.of(run, GeneratorWorker.NAME), lines);
-            CentralGenerator generator = CentralGenerator.of(run, network);
+            CentralGenerator generator = resources.add(CentralGenerator.of(run, network, initial.file()));
             Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
             resources.add(generator.masks().storeIn(scratch));
             RunReplay.Result result = new RunReplay(generator, journal, step -> {}).replay(snapshots, fromSnapshot);

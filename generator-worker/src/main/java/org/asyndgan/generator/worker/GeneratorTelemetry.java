@@ -250,7 +250,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
         if (!record.folds().isEmpty()) {
-            stepped(record, reports);
+            stepped(record, reports, generator);
             reportPace(record, generator);
         }
         record.members().forEach(this::changed);
@@ -260,14 +260,14 @@ final class GeneratorTelemetry implements GeneratorObserver {
         reportSites(generator);
     }
 
-    private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports) {
+    private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
         pace.tick();
         Map<SiteId, SiteStep> sites = new TreeMap<>();
         record.folds().stream()
                 .collect(Collectors.groupingBy(fold -> fold.batch().site()))
                 .forEach((site, folds) -> sites.put(site, siteStep(folds, reports.get(site))));
         long step = record.made().step();
-        double rate = run.rate().at(step, run.steps());
+        double rate = generator.state().learningRate(run);
         var data = new Stepped(
                 pace.perSecond(),
                 millisSince(pollStartNanos),

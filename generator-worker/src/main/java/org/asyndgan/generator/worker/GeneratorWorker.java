@@ -94,13 +94,13 @@ public final class GeneratorWorker implements WorkerRole {
         }
     }
 
-    /** The network, the index of the masks, and the weights: current, averaged, of open batches and of teachers. */
+    /** The network, the index of the masks, and the weights: current, averaged and of open batches. */
     static MemoryEstimate memory(RunSettings run, int sites) {
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
         int staleness = run.allowedStaleness(sites);
         int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
         return run.generatorMemory(run.rowsPerPass())
-                .plus(run.generatorNetwork().memoryOfVersions(2 + earlier + sites))
+                .plus(run.generatorNetwork().memoryOfVersions(2 + earlier))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
     }
 
@@ -117,7 +117,7 @@ public final class GeneratorWorker implements WorkerRole {
         Network network = context.own(CentralGenerator.network(run));
         InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
         initial.assignTo(network.parameters(), SHAPE_FLAGS);
-        CentralGenerator generator = CentralGenerator.of(run, network, initial.origin());
+        CentralGenerator generator = context.own(CentralGenerator.of(run, network, initial.file()));
         context.own(generator.masks().storeIn(state));
         TrainingIdentity identity = TrainingIdentity.of(run, NAME)
                 .with("checksum of the initial weights", Long.toHexString(generator.checksum()));

@@ -70,7 +70,7 @@ public record FoldRecord(
      * @param staleness steps that the generator has taken since the batch was generated
      * @param weight factor of the gradient: π_j (1 + staleness) in sync mode; in async mode 1, or less if clipped
      * @param offset the offset of the gradient in its site's topic
-     * @param norm Euclidean norm of the gradient before weighting
+     * @param norm Euclidean norm of the gradient before weighting; 0 for the answer of a denoiser
      */
     public record Fold(BatchId batch, long generatedAt, long staleness, double weight, long offset, double norm) {
 
@@ -93,7 +93,7 @@ public record FoldRecord(
      * @param copyCheck all statuses that the site has reported in this run, {@linkplain CopyCheckStatus#and combined}
      * @param privacy the weakest guarantee that the site has declared in this run; empty if it ever joined without one
      * @param masksEnd offset after the last mask in use, in the site's mask topic
-     * @param statistics of a site that joins for the first time; otherwise none
+     * @param hasDenoiser whether the site answers draft batches
      */
     public record MemberChange(
             SiteId site,
@@ -102,9 +102,9 @@ public record FoldRecord(
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy,
             long masksEnd,
-            ClassStatistics statistics) {
+            boolean hasDenoiser) {
 
-        /** Creates a change without class statistics. */
+        /** Creates the change of a site without a denoiser. */
         public MemberChange(
                 SiteId site,
                 Status status,
@@ -112,7 +112,7 @@ public record FoldRecord(
                 CopyCheckStatus copyCheck,
                 Optional<PrivacyStatement> privacy,
                 long masksEnd) {
-            this(site, status, images, copyCheck, privacy, masksEnd, ClassStatistics.NONE);
+            this(site, status, images, copyCheck, privacy, masksEnd, false);
         }
     }
 
@@ -133,7 +133,7 @@ public record FoldRecord(
         /** The site has stopped with an unresolved copy alarm. It rejoins when someone at the site resumes it. */
         QUARANTINED;
 
-        /** Whether the site's masks and style may be used for distillation, previews and the data set. */
+        /** Whether the site's masks and style may be used for the draft, previews and the data set. */
         public boolean allowsUse() {
             return this == JOINED || this == ABSENT || this == LEFT;
         }

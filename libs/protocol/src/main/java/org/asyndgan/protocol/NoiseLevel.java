@@ -1,5 +1,7 @@
 package org.asyndgan.protocol;
 
+import org.asyndgan.nn.diffusion.Diffusion;
+
 /**
  * The amount of noise in one image of a draft batch.
  *
@@ -10,11 +12,9 @@ package org.asyndgan.protocol;
  */
 public record NoiseLevel(int round) {
 
-    public static final int ROUNDS = 12;
+    public static final int ROUNDS = Diffusion.ROUNDS;
 
-    private static final double MAX_SIGMA = 6;
-    private static final double MIN_SIGMA = 0.025;
-    private static final double RHO = 7;
+    private static final float[] SIGMAS = Diffusion.levels(ROUNDS);
 
     /** Noise exceeds this multiple of σ in about one pixel of 50,000. */
     private static final double MAX_DEVIATIONS = 4.5;
@@ -28,9 +28,7 @@ public record NoiseLevel(int round) {
 
     /** The standard deviation σ of the noise, for images in [-1, 1]. */
     public float sigma() {
-        double first = Math.pow(MAX_SIGMA, 1 / RHO);
-        double last = Math.pow(MIN_SIGMA, 1 / RHO);
-        return (float) Math.pow(first + (last - first) * round / (ROUNDS - 1), RHO);
+        return SIGMAS[round];
     }
 
     /** The magnitude at which a noisy image is clipped. It travels divided by this, so that it fits into [-1, 1]. */

@@ -69,7 +69,7 @@ public record RunSettings(
     /** The name of a class or region. */
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
-    private static final int PAINTINGS_PER_MASK = 4;
+    private static final int DRAFTS_PER_MASK = 2;
     private static final int DRAFT_BATCH_SIZE = 8;
     private static final int DRAFT_SIZE_MULTIPLE = 16;
     private static final int STEPS_PER_DRAFT_STEP = 6;
@@ -198,10 +198,26 @@ public record RunSettings(
 
     /** The number of first steps that train the draft network, if any site has a denoiser; 0 with the paper's generator. */
     public long draftSteps() {
-        if (generator.kind() != GeneratorKind.REFINER) {
+        if (!hasDraft()) {
             return 0;
         }
-        return draft.steps() > 0 ? draft.steps() : steps / STEPS_PER_DRAFT_STEP;
+        return draft.steps() > 0 ? draft.steps() : Math.min(steps - 1, Math.max(1, steps / STEPS_PER_DRAFT_STEP));
+    }
+
+    /** Whether the generator refines a draft. It does so only if a site has a denoiser; see {@link #withoutDraft}. */
+    public boolean hasDraft() {
+        return generator.kind() == GeneratorKind.REFINER;
+    }
+
+    /**
+     * Describes the generator of a run in which no site has a denoiser: the paper's, with its nine blocks and dropout.
+     * Only the centre uses the result, and only to build that network.
+     */
+    public RunSettings withoutDraft() {
+        return hasDraft()
+                ? with(Map.of(
+                        "generator.kind", GeneratorKind.TRANSPOSED, "generator.blocks", 9, "generator.dropout", 0.5))
+                : this;
     }
 
     /** The maximum number of steps for which a site trains its denoiser; 0 in a run without a draft. */
@@ -269,9 +285,7 @@ public record RunSettings(
 
     /** The size of the synthetic data set, if the sites share this many masks. */
     public long samples(long masks) {
-        return generator.samples() > 0
-                ? generator.samples()
-                : masks * (generatorNetwork().paints() ? PAINTINGS_PER_MASK : 1);
+        return generator.samples() > 0 ? generator.samples() : masks * (hasDraft() ? DRAFTS_PER_MASK : 1);
     }
 
     public GeneratorArchitecture generatorNetwork() {
@@ -283,7 +297,8 @@ public record RunSettings(
                         channels(),
                         generator.width(),
                         generator.blocks(),
-                        generator.dropout());
+                        generator.dropout(),
+                        (double) image.size() / draftSize());
     }
 
     public DiscriminatorArchitecture discriminatorNetwork() {
@@ -471,7 +486,7 @@ public record RunSettings(
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help(
-                            "Number of pictures or slices in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
+                            "Number of pictures or slices in the synthetic data set; 0 means two per mask, or one with TRANSPOSED")
                     int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
 

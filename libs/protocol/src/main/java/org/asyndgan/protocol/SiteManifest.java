@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
  * @param copyCheck the status of the copy check since the site last joined
  * @param privacy the differential privacy of its discriminator, if any
- * @param statistics of a joined site, unless it withholds them; never with {@code privacy}
+ * @param hasDenoiser whether the site answers draft batches; never with {@code privacy}
  */
 public record SiteManifest(
         SiteId site,
@@ -19,7 +19,7 @@ public record SiteManifest(
         int masks,
         CopyCheckStatus copyCheck,
         Optional<PrivacyStatement> privacy,
-        ClassStatistics statistics) {
+        boolean hasDenoiser) {
 
     public SiteManifest {
         boolean isStateOnly = images == 0 && masks == 0 && !participation.is(ParticipationState.JOINED);
@@ -27,16 +27,13 @@ public record SiteManifest(
             throw new IllegalArgumentException("Site " + site + " claims " + images + " images and " + masks
                     + " masks; it needs at least 1 image, and at least one mask per image");
         }
-        if (images < ClassStatistics.MIN_PATIENTS && !statistics.equals(ClassStatistics.NONE)) {
-            throw new IllegalArgumentException("Site " + site + " has class statistics of only " + images + " images");
-        }
-        if (privacy.isPresent() && !statistics.equals(ClassStatistics.NONE)) {
+        if (privacy.isPresent() && hasDenoiser) {
             throw new IllegalArgumentException(
-                    "Site " + site + " claims differential privacy, which does not cover its class statistics");
+                    "Site " + site + " claims differential privacy, which does not cover its denoiser");
         }
     }
 
-    /** Creates a manifest without class statistics. */
+    /** Creates the manifest of a site without a denoiser. */
     public SiteManifest(
             SiteId site,
             String session,
@@ -45,7 +42,7 @@ public record SiteManifest(
             int masks,
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy) {
-        this(site, session, participation, images, masks, copyCheck, privacy, ClassStatistics.NONE);
+        this(site, session, participation, images, masks, copyCheck, privacy, false);
     }
 
     /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */

@@ -11,7 +11,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.StateDictionary;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.slf4j.Logger;
@@ -78,7 +77,7 @@ public final class InitialWeights {
         String subject = (hasCopy ? "Training started from " : setting + " names ") + file;
         NetworkFile weights = read(file, subject);
         try {
-            StateDictionary.assign(parameters, weights.tensors());
+            StateDictionary.assign(parameters, weights.tensorsWithoutDraft());
         } catch (IllegalArgumentException e) {
             throw new CodedException(
                     ErrorCode.INITIAL_WEIGHTS_MISMATCH,
@@ -97,12 +96,12 @@ public final class InitialWeights {
         return Optional.of(checksum);
     }
 
-    /** Returns the origin of the weights that {@link #assignTo} loads; empty if there is no copy and no file. */
-    public Optional<WeightsOrigin> origin() {
+    /** Returns the weights that {@link #assignTo} loads; empty if there is no copy and no file. */
+    public Optional<NetworkFile> file() {
         return Optional.of(state.resolve(COPY))
                 .filter(Files::exists)
                 .or(() -> given)
-                .map(file -> read(file, "Training starts from " + file).origin());
+                .map(file -> read(file, "Training starts from " + file));
     }
 
     private static NetworkFile read(Path file, String subject) {

@@ -17,7 +17,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
     public static final TrainingSet REAL_ALL = new TrainingSet(Kind.REAL_ALL, List.of());
     public static final TrainingSet FEDAVG = new TrainingSet(Kind.FEDAVG, List.of());
-    public static final TrainingSet PAINTED = new TrainingSet(Kind.PAINTED, List.of());
+    public static final TrainingSet DRAFT = new TrainingSet(Kind.DRAFT, List.of());
     public static final TrainingSet POOLED_GAN = new TrainingSet(Kind.POOLED_GAN, List.of());
     public static final TrainingSet ASYNDGAN = new TrainingSet(Kind.ASYNDGAN, List.of());
 
@@ -94,7 +94,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     public Optional<TrainingSet> synthetic() {
         return switch (kind) {
             case REAL_ALL, OWN, FEDAVG -> Optional.empty();
-            case PAINTED, POOLED_GAN, ASYNDGAN -> Optional.of(this);
+            case DRAFT, POOLED_GAN, ASYNDGAN -> Optional.of(this);
             case BOTH -> Optional.of(ASYNDGAN);
         };
     }
@@ -107,8 +107,8 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         OWN("real-"),
         /** The real images of all sites, by federated averaging. */
         FEDAVG("fedavg"),
-        /** Painted masks, without a GAN. */
-        PAINTED("painted"),
+        /** The generator's drafts, without the refiner. */
+        DRAFT("draft"),
         /** The images of one GAN that was trained on the pooled real images. */
         POOLED_GAN("syn-all"),
         /** AsynDGAN's synthetic images only. */

@@ -16,8 +16,8 @@ final class UtilityVerdict {
     private static final Map<String, String> ALTERNATIVES = Map.of(
             TrainingSet.REAL_ALL.name(),
             "All real images together give",
-            TrainingSet.PAINTED.name(),
-            "Painted masks without a GAN give",
+            TrainingSet.DRAFT.name(),
+            "The drafts without the refiner give",
             TrainingSet.FEDAVG.name(),
             "A federated U-Net gives");
 

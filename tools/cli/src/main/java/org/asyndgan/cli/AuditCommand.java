@@ -24,8 +24,9 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -159,10 +160,14 @@ public final class AuditCommand implements Runnable {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
 
-        try (Network generator = CentralGenerator.network(run);
+        var ofGenerator = new GeneratorSnapshot(snapshot(folder.stateOf("generator")));
+        Style style = ofGenerator
+                .style(new SiteId(images.site()))
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.NOTHING_TO_EXPORT,
+                        "Site " + images.site() + " never joined the run. Choose another with --site."));
+        try (CaseRenderer generator = ofGenerator.open(/* isAveraged= */ true);
                 Network discriminator = run.discriminatorNetwork().open(0)) {
-            SnapshotFile ofGenerator = snapshot(folder.stateOf("generator"));
-            generator.parameters().assign(ofGenerator.read(Object.class).tensor(Snapshot.AVERAGE));
             discriminator
                     .parameters()
                     .assign(snapshot(folder.stateOf("site-" + images.site()))
@@ -179,7 +184,7 @@ public final class AuditCommand implements Runnable {
             return PrivacyAudit.of(
                     site,
                     generator,
-                    GeneratorSnapshot.painter(ofGenerator, site.masks().site(), !local.withholdsBody()),
+                    style,
                     reconstructed,
                     loader,
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));

@@ -14,8 +14,8 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.SiteState;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.SiteCode;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -111,23 +111,21 @@ public final class ExportCommand implements Runnable {
 
     private void exportGenerator(SnapshotFile file) throws IOException {
         RunSettings run = file.identity().run();
-        GeneratorSnapshot snapshot = GeneratorSnapshot.read(file);
+        GeneratorSnapshot snapshot = new GeneratorSnapshot(file);
         Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(snapshot.step())));
         // The generator's input includes the code of the site whose images it imitates.
         SiteCode codes = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
         snapshot.sites().forEach(site -> metadata.put("site-code." + site.slug(), Arrays.toString(codes.of(site))));
-        try (Network network = CentralGenerator.network(run)) {
-            network.parameters().assign(file.read(Object.class).tensor(average ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
-            NetworkFile weights = NetworkFile.of("generator", run, network.parameters(), metadata);
+        try (CaseRenderer networks = snapshot.open(average)) {
+            NetworkFile weights = networks.weights(metadata);
             snapshot.origin().map(weights::withOrigin).orElse(weights).writeTo(out);
-            report("generator", snapshot.step(), network);
+            report("generator", snapshot.step(), networks.network());
         }
-        if (run.generatorNetwork().paints()) {
+        if (run.hasDraft()) {
             spec.commandLine()
                     .getOut()
                     .println(
-                            "It refines paintings, and the file omits the sites' class statistics from which they are made."
-                                    + " Use it with --initial-weights, in a run whose sites publish theirs. `generate` needs the finished run's "
+                            "The file has the refiner and the draft network, for --initial-weights. `generate` also needs the sites' styles, which are in the finished run's "
                                     + GeneratorFile.NAME + ".");
         }
     }

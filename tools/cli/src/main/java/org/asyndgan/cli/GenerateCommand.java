@@ -16,13 +16,9 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.generator.algorithm.dataset.FurtherCases;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.MaskFolder;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.segmentation.algorithm.SampleFile;
@@ -94,7 +90,7 @@ public final class GenerateCommand implements Runnable {
         run.generatorMemory(1).require();
         var further = new FurtherCases(file, style.map(file::style), new Seed(seed).at("generate"));
         try (Screen screen = Screen.open();
-                Network network = CentralGenerator.network(run);
+                CaseRenderer renderer = CaseRenderer.open(run, file.weights());
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
             screen.stage("Preparing the masks, with seed " + seed);
             List<FurtherCases.Case> requested = masks.isPresent()
@@ -106,8 +102,7 @@ public final class GenerateCommand implements Runnable {
                 screen.progress("masks", planned.size(), requested.size(), "");
             }
             screen.stage("Generating the images");
-            StateDictionary.assign(network.parameters(), file.weights().tensors());
-            render(further, planned, CaseRenderer.of(run, network), samples, screen);
+            render(further, planned, renderer, samples, screen);
             screen.stage("Writing the data set");
             folder.write(samples, run.with("generator.realMasks", masks.isPresent()), List.of(), appendix());
             screen.note("The data set is in " + folder.path() + "; to train nnU-Net on it:");
@@ -182,13 +177,13 @@ public final class GenerateCommand implements Runnable {
         int count = planned.stream().mapToInt(one -> one.mask().depth()).sum();
         for (int number = 0; number < planned.size(); number++) {
             FurtherCases.Case one = planned.get(number);
-            int slice = 0;
-            for (TrainingSample sample :
-                    renderer.render(one.mask(), one.style(), further.seed().at(number))) {
-                samples.add(
-                        SyntheticSample.of(file.version(), samples.gathered(), count, slice++, sample, file.origin()));
+            int first = samples.gathered();
+            renderer.render(one.mask(), one.style(), further.seed().at(number), sample -> {
+                int index = samples.gathered();
+                samples.add(SyntheticSample.of(file.version(), index, count, index - first, sample, file.origin()));
                 screen.progress("images", samples.gathered(), count, "");
-            }
+                return true;
+            });
         }
     }
 

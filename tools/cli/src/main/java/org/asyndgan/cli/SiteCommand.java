@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "site",
         description = {
             "Trains one site's discriminator on its local images, which never leave the site.",
-            "The site sends only its masks and class statistics, and the gradients and losses for synthetic images.",
+            "The site sends only its masks, and the gradients and losses for synthetic images.",
             "It joins one run at a time, if the run meets its policy and is approved; see `asyndgan runs`.",
             "--run-file describes the run for --dry-run; otherwise the site declines runs that differ from it."
         },

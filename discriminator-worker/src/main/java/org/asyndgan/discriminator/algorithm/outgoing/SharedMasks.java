@@ -32,11 +32,10 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Unlabelled;
-import org.asyndgan.protocol.ClassStatistics;
+import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -65,7 +64,6 @@ public final class SharedMasks {
     private final SiteId site;
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
-    private final ClassStatistics statistics;
     private long[] pixels = {};
     private long packedBytes;
 
@@ -79,13 +77,12 @@ public final class SharedMasks {
     public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, RunSettings run, Seed seed) {
         int viewsPerCase = run.image().views();
         this.run = run;
-        // Otherwise the centre could subtract the statistics of two runs, with and without the partly labelled
+        // Otherwise the centre could subtract the answers of two runs, with and without the partly labelled
         // patients.
         this.usesMixedBackground =
-                run.image().mixedBackground() && dataset.patientsWithAllClasses() < ClassStatistics.MIN_PATIENTS;
+                run.image().mixedBackground() && dataset.patientsWithAllClasses() < SiteProfile.MIN_PATIENTS;
         this.site = site;
         this.dataset = dataset;
-        this.statistics = ClassStatistics.NONE;
 
         for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
@@ -104,13 +101,12 @@ public final class SharedMasks {
         }
     }
 
-    private SharedMasks(SharedMasks masks, ClassStatistics statistics) {
+    private SharedMasks(SharedMasks masks) {
         this.run = masks.run;
         this.usesMixedBackground = masks.usesMixedBackground;
         this.site = masks.site;
         this.dataset = masks.dataset;
         this.views.putAll(masks.views);
-        this.statistics = statistics;
         this.pixels = masks.pixels;
         this.packedBytes = masks.packedBytes;
     }
@@ -187,36 +183,9 @@ public final class SharedMasks {
 
     /** Returns a copy that does not tell which slices form a volume. */
     public SharedMasks withoutSliceOrder() {
-        SharedMasks copy = new SharedMasks(this, statistics);
+        SharedMasks copy = new SharedMasks(this);
         copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), view.patch(), Optional.empty()));
         return copy;
-    }
-
-    /** Returns a copy whose manifest also has the class statistics, if the run's generator uses them. */
-    public SharedMasks withStatistics(RunSettings run) {
-        if (!run.generatorNetwork().paints()) {
-            return this;
-        }
-        return new SharedMasks(this, measure(run));
-    }
-
-    /** Measures the crops that the discriminator sees, without publishing anything. */
-    public ClassStatistics measure(RunSettings run) {
-        List<List<String>> ids = idsOfCases();
-        var estimator = new StatisticsEstimator(run.classes(), run.channels());
-        for (List<Integer> images : dataset.imagesByPatient()) {
-            List<MaskUse> uses = images.stream()
-                    .flatMap(image -> ids.get(image).stream())
-                    .map(id -> new MaskUse(id, 0))
-                    .toList();
-            estimator.addPatient(() -> uses.stream().map(this::sample));
-        }
-        return estimator.estimate(dataset::hasChannel);
-    }
-
-    /** The class statistics that the site publishes with these masks. */
-    public ClassStatistics statistics() {
-        return statistics;
     }
 
     private static String id(String purpose, byte[] secret, int number) {
@@ -249,9 +218,9 @@ public final class SharedMasks {
             String session,
             Participation participation,
             CopyCheckStatus copyCheck,
-            Optional<PrivacyStatement> privacy) {
-        ClassStatistics published = participation.is(ParticipationState.JOINED) ? statistics : ClassStatistics.NONE;
-        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy, published);
+            Optional<PrivacyStatement> privacy,
+            boolean hasDenoiser) {
+        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy, hasDenoiser);
     }
 
     /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */

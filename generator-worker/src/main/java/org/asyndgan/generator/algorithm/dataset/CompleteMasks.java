@@ -12,7 +12,7 @@ import org.asyndgan.generator.algorithm.mask.SharedCase;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.protocol.ClassStatistics;
+import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
@@ -49,7 +49,7 @@ final class CompleteMasks {
 
     private boolean hasEnough() {
         return complete
-                >= (long) ClassStatistics.MIN_PATIENTS
+                >= (long) SiteProfile.MIN_PATIENTS
                         * (run.asksForVolumes() ? 1 : run.image().views());
     }
 

@@ -29,7 +29,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
 
 /**
  * Everything that is needed to generate cases after a run, as one safetensors file. It contains no real mask, but the
- * names and class statistics of the sites that were in the data set.
+ * names and class means of the sites that were in the data set.
  *
  * @param weights the moving average of the generator's weights
  * @param origin that of the run's data set

@@ -50,20 +50,13 @@ public final class SyntheticDataset {
         Seed seed = new Seed(run.seed()).at("release");
         CaseRenderer renderer = generator.renderer();
         int count = plan.masks().stream().mapToInt(CaseMask::depth).sum();
-        List<SyntheticSample> pending = new ArrayList<>();
-        int index = 0;
+        Writer writer = new Writer(count, consumer);
         for (int number = 0; number < plan.masks().size(); number++) {
             Style style = generator.style(plan.style(number));
-            int slice = 0;
-            for (TrainingSample sample : renderer.render(
-                    plan.masks().get(number), style, seed.at("noise").at(number))) {
-                pending.add(SyntheticSample.of(generator.version(), index++, count, slice++, sample, origin));
-                if (pending.size() == SAMPLES_PER_WRITE || index == count) {
-                    if (!consumer.test(List.copyOf(pending))) {
-                        return false;
-                    }
-                    pending.clear();
-                }
+            writer.slice = 0;
+            if (!renderer.render(
+                    plan.masks().get(number), style, seed.at("noise").at(number), writer::add)) {
+                return false;
             }
         }
         return true;
@@ -93,8 +86,9 @@ public final class SyntheticDataset {
                         .sum();
             }
         }
+        RunSettings ofNetworks = generator.renderer().run();
         return new GeneratorFile(
-                plan.hasVolumes() ? run : run.with("image.sliceSpacing", 0.0),
+                plan.hasVolumes() ? ofNetworks : ofNetworks.with("image.sliceSpacing", 0.0),
                 generator.averagedWeights(),
                 generator.version(),
                 origin,
@@ -134,5 +128,30 @@ public final class SyntheticDataset {
         return (int) generator.members().values().stream()
                 .filter(member -> member.copyCheck() == status)
                 .count();
+    }
+
+    /** Numbers the samples, and passes them on in small groups. */
+    private final class Writer {
+
+        private final int count;
+        private final Predicate<List<SyntheticSample>> consumer;
+        private final List<SyntheticSample> pending = new ArrayList<>();
+        private int index;
+        private int slice;
+
+        Writer(int count, Predicate<List<SyntheticSample>> consumer) {
+            this.count = count;
+            this.consumer = consumer;
+        }
+
+        boolean add(TrainingSample sample) {
+            pending.add(SyntheticSample.of(generator.version(), index++, count, slice++, sample, origin));
+            if (pending.size() < SAMPLES_PER_WRITE && index < count) {
+                return true;
+            }
+            List<SyntheticSample> group = List.copyOf(pending);
+            pending.clear();
+            return consumer.test(group);
+        }
     }
 }

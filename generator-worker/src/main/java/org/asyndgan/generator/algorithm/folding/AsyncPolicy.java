@@ -36,6 +36,12 @@ final class AsyncPolicy implements FoldPolicy {
         return false;
     }
 
+    /** Each answer of a denoiser costs the centre a full training step, so the number of steps should count them. */
+    @Override
+    public int maxFolds(RunState state) {
+        return state.isDrafting() ? 1 : Integer.MAX_VALUE;
+    }
+
     @Override
     public double weight(double share, long staleness) {
         return 1;
@@ -51,6 +57,18 @@ final class AsyncPolicy implements FoldPolicy {
 
     @Override
     public List<BatchId> newBatches(RunState state, long max) {
-        return state.version().step() == 0 ? state.batchesForIdleSites(max) : scheduler.assign(state, max);
+        if (state.version().step() == 0) {
+            return state.batchesForIdleSites(max);
+        }
+        return scheduler.assign(state, state.isDrafting() ? Math.min(max, missingDraftBatches(state)) : max);
+    }
+
+    /** The draft batches that are needed beyond the open ones, given that each step folds one. */
+    private static long missingDraftBatches(RunState state) {
+        long open = state.members().keySet().stream()
+                .filter(state::isActive)
+                .mapToLong(site -> state.openOf(site).size())
+                .sum();
+        return state.draftSteps() - state.version().step() - open;
     }
 }

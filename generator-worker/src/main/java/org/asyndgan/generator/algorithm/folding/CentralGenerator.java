@@ -1,43 +1,39 @@
 package org.asyndgan.generator.algorithm.folding;
 
-import static org.asyndgan.nn.architecture.GeneratorArchitecture.IMAGE;
-import static org.asyndgan.runtime.checkpoint.Snapshot.AVERAGE;
-import static org.asyndgan.runtime.checkpoint.Snapshot.WEIGHTS;
-
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.draft.DraftTraining;
+import org.asyndgan.generator.algorithm.folding.AdversarialTraining.Row;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.backend.StoredVector;
-import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
-import org.asyndgan.nn.network.Parameters;
+import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.BatchId;
-import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -51,68 +47,58 @@ import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 
 /**
- * The generator G as a deterministic state machine: each journal record determines the next weights.
+ * The generator as a deterministic state machine: each journal record determines the next weights.
  *
- * <p>G generates an image ŷ = G(x) from a segmentation mask x. Site j has a loss L_j that measures how much ŷ differs
- * from its real images, and sends the per-pixel gradient ∂L_j/∂ŷ. G minimises Σ_j π_j E[L_j(G(x))] (docs/paper-map.md)
- * by backpropagating these gradients to its weights and taking an optimiser step.
- *
- * <p>A gradient is valid only for the forward pass that generated its image. G therefore keeps the weights of all open
- * batches, backpropagates through those, and applies the sum to the current weights (delayed gradient descent).
- * {@link Distillation} stands in for sites that are away. Not thread-safe.
+ * <p>A run has two stages. In its first steps, {@link DraftTraining} learns a coarse image of each mask from the sites'
+ * denoisers. In the others, {@link AdversarialTraining} learns to refine that draft from their discriminators. If no
+ * site has a denoiser when the run begins, there is no draft, and all steps train the paper's generator instead. Not
+ * thread-safe.
  */
-public final class CentralGenerator {
-
-    private static final String TEACHER = "teacher.";
+public final class CentralGenerator implements AutoCloseable {
 
     private final RunSettings run;
-    private final Network network;
-    private final Optimizer optimizer;
-    private final Optional<WeightsOrigin> initialOrigin;
     private final MaskLibrary masks;
-    private final ActivationCache passes;
-    private final WeightVersions versions = new WeightVersions();
-    private final Distillation distillation;
+    private final Optional<NetworkFile> initialWeights;
+    private final long initialChecksum;
+    private final List<Runnable> closers = new ArrayList<>();
+    private AdversarialTraining adversarial;
+    private Optional<Drafts> drafts = Optional.empty();
+    private RunState state;
 
-    /** The gradient of the centre's own loss, for each open batch whose forward pass may be cached. */
-    private final Map<BatchId, NamedTensors> penalties = new HashMap<>();
+    /** Each member's style, for the current state; empty until it is needed. */
+    private final Map<SiteId, Style> styles = new TreeMap<>();
 
-    private StoredVector average;
-    private RunState state = RunState.INITIAL;
-
-    /** The network must have the inputs and outputs of the run's {@link GeneratorArchitecture}. */
+    /** The network must have the inputs and outputs of the run's generator. The caller closes it. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
         this(run, network, optimizer, Optional.empty());
     }
 
+    /**
+     * Creates a generator, possibly from pretrained weights.
+     *
+     * @param initialWeights the file from which the caller has loaded the network; its draft is loaded here
+     */
     public CentralGenerator(
-            RunSettings run, Network network, Optimizer optimizer, Optional<WeightsOrigin> initialOrigin) {
-        this.initialOrigin = initialOrigin;
+            RunSettings run, Network network, Optimizer optimizer, Optional<NetworkFile> initialWeights) {
         this.run = run;
-        this.network = network;
-        this.optimizer = optimizer;
         this.masks = new MaskLibrary(run);
-        this.distillation = new Distillation(run);
-        // A sync step normally folds the most recently generated batches, so no earlier pass is needed.
-        this.passes = new ActivationCache(network, run.mode() == FoldMode.ASYNC);
-        versions.add(0, network.parameters().stored());
-        this.average = versions.current().copy();
+        this.initialWeights = initialWeights;
+        this.adversarial = new AdversarialTraining(run, network, optimizer, this::rowsOf);
+        this.initialChecksum = adversarial.checksum();
+        this.state = RunState.initial(run);
     }
 
+    /** Creates a generator that is trained with Adam. */
     public static CentralGenerator of(RunSettings run, Network network) {
         return of(run, network, Optional.empty());
     }
 
-    /**
-     * Creates a generator that is trained with Adam, possibly from pretrained weights.
-     *
-     * @param initialOrigin provenance of the network's weights; empty if they are random
-     */
-    public static CentralGenerator of(RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin) {
-        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin);
+    /** Creates a generator that is trained with Adam, possibly from pretrained weights. */
+    public static CentralGenerator of(RunSettings run, Network network, Optional<NetworkFile> initialWeights) {
+        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialWeights);
     }
 
-    /** The run's network, initialised from its seed. The caller closes it. */
+    /** The run's refiner or paper's generator, initialised from its seed. The caller closes it. */
     public static Network network(RunSettings run) {
         return run.generatorNetwork()
                 .open(new Seed(run.seed()).at("generator weights").value());
@@ -127,180 +113,162 @@ public final class CentralGenerator {
      */
     public FoldRecord apply(FoldStep step) {
         FoldRecord record = step.record();
-        if (!record.folds().isEmpty()) {
-            descend(step);
-        }
-        RunState before = state;
-        state = state.after(record);
-        if (!record.members().isEmpty() && !before.usableStatistics().equals(state.usableStatistics())) {
-            // A replay has no cached passes, and would paint the open batches with the new statistics.
-            passes.clear();
-        }
-        record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
-        Set<BatchId> foldable = state.foldable(run.allowedStaleness(members().size()));
-        versions.keep(foldable.stream().map(state::generatedAt).collect(Collectors.toSet()));
-        passes.keep(foldable);
-        penalties.keySet().retainAll(foldable);
-        distillation.update(state, average);
-        return record.withChecksum(checksum());
-    }
-
-    private void descend(FoldStep step) {
-        SortedMap<Long, List<Fold>> byVersion = new TreeMap<>();
-        for (Fold fold : step.record().folds()) {
+        for (Fold fold : record.folds()) {
             if (!openOf(fold.batch().site()).contains(fold.batch())) {
                 throw new IllegalStateException("The journal folds batch " + fold.batch() + ", which is not open");
             }
-            byVersion
-                    .computeIfAbsent(fold.generatedAt(), at -> new ArrayList<>())
-                    .add(fold);
         }
-        network.parameters().zeroGradients();
-        byVersion.values().forEach(folds -> inPasses(folds).forEach(pass -> backpropagate(pass, step)));
-        step.gradients().values().forEach(distillation::observe);
-        distillation
-                .lesson(state, step.record().folds().size())
-                .filter(lesson -> staysInUse(lesson.site(), step.record()))
-                .ifPresent(this::distil);
-        network.parameters().assign(versions.current());
-        optimizer.step(run.rate().at(version().step(), run.steps()));
-        versions.add(step.record().made().step(), network.parameters().stored());
-        requireFinite(step.record());
-        average.updateAverage(versions.current(), run.generator().averaging());
-    }
-
-    private boolean staysInUse(SiteId site, FoldRecord record) {
-        return state.with(record.members()).members().get(site).status().allowsUse();
-    }
-
-    /** Reuses the cached forward pass if there is one. Recomputing it gives bit-identical results. */
-    private void backpropagate(List<Fold> pass, FoldStep step) {
-        List<BatchId> batches = pass.stream().map(Fold::batch).toList();
-        if (passes.resume(batches)) {
-            network.parameters().assign(versions.at(pass.get(0).generatedAt()));
-        } else {
-            forward(batches);
+        RunState before = state;
+        record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
+        if (before.isDrafting()) {
+            foldIntoDraft(step);
+        } else if (!record.folds().isEmpty()) {
+            adversarial.descend(step, before);
         }
-        NamedTensors penalty = NamedTensors.concatRows(pass.stream()
-                .map(fold -> penalties.get(fold.batch()).times(fold.weight()))
-                .toList());
-        network.accumulateGradients(penalty.with(IMAGE, step.weighted(pass)));
-        passes.endLast();
+        state = before.after(record);
+        createNetworks();
+        if (state.isDrafting()) {
+            record.batches().forEach(drafts.orElseThrow().training::open);
+        } else if (before.isDrafting()) {
+            drafts.orElseThrow().training.finish();
+            adversarial.beginAt(version().step());
+        }
+        if (before.isDrafting() || !record.members().isEmpty()) {
+            forgetStyles();
+        }
+        adversarial.retainFoldable(state);
+        return record.withChecksum(checksum());
     }
 
-    private void distil(Distillation.Lesson lesson) {
-        SiteId site = lesson.site();
-        List<MaskUse> uses = masks.choose(new BatchId(site, version().step()), run.batchSize());
-        long[] seeds = new Seed(run.seed())
-                .at("teacher")
-                .at(version().step())
-                .random()
-                .longs(uses.size())
-                .toArray();
-        NamedTensors inputs = patches(uses, site, seeds).tensors();
-        passes.begin(List.of());
-        network.parameters().assign(lesson.teacher());
-        FloatTensor target = network.forward(inputs, seeds).get(IMAGE);
-        network.parameters().assign(versions.current());
-        FloatTensor images = network.forward(inputs, seeds).get(IMAGE);
-        network.accumulateGradients(NamedTensors.of(IMAGE, lesson.gradient(images, target)));
+    private void foldIntoDraft(FoldStep step) {
+        Drafts own = drafts.orElseThrow();
+        Map<SiteId, Double> shares = state.with(step.record().members()).draftShares(run.weighting());
+        double progress = (double) version().step() / state.draftSteps();
+        step.record().drops().forEach(drop -> own.training.drop(drop.batch()));
+        for (Fold fold : step.record().folds()) {
+            own.training.fold(fold.batch(), step.gradients().get(fold.batch()).gradient(), shares, progress);
+            own.isSamplerCurrent = false;
+        }
     }
 
-    private void requireFinite(FoldRecord record) {
-        if (!versions.current().isFinite()) {
+    /** Creates the draft network, or replaces the refiner by the paper's generator, once the first sites have joined. */
+    private void createNetworks() {
+        if (members().isEmpty() || drafts.isPresent() || !adversarial.run().hasDraft()) {
+            return;
+        }
+        if (state.draftSteps() > 0) {
+            drafts = Optional.of(new Drafts());
+            return;
+        }
+        if (initialWeights.isPresent()) {
             throw new CodedException(
-                    ErrorCode.GENERATOR_DIVERGED,
-                    "A weight of the generator is not finite after step "
-                            + record.made().step()
-                            + network.parameters().originOfNonFinite()
-                            + ", so the step was not written. Start a new run with a lower --learning-rate.");
+                    ErrorCode.INITIAL_WEIGHTS_MISMATCH,
+                    "The initial weights are a refiner's, but no site has a denoiser from which to learn its draft. Start"
+                            + " a run without --initial-weights, or train both runs with --preset paper.");
+        }
+        Network network = network(run.withoutDraft());
+        closers.add(network::close);
+        adversarial = new AdversarialTraining(
+                run.withoutDraft(), network, new Adam(network.parameters(), AdamSettings.GAN), this::rowsOf);
+    }
+
+    /** A borrowed style can change with the members. A replay has no cached passes, and would use the new one. */
+    private void forgetStyles() {
+        styles.clear();
+        if (drafts.isPresent()) {
+            adversarial.forgetPasses();
         }
     }
 
-    /** Generates ŷ = G(x) for the batches that the last record opened. */
+    /** Generates the batches that the last record opened. */
     public List<SyntheticBatch> generate(List<BatchId> batches) {
-        List<SyntheticBatch> generated = new ArrayList<>();
-        int size = run.batchSize();
-        for (List<BatchId> pass : inPasses(batches)) {
-            FloatTensor images = forward(pass);
-            for (int i = 0; i < pass.size(); i++) {
-                BatchId id = pass.get(i);
-                generated.add(new SyntheticBatch(
-                        id, version(), masks.choose(id, size), images.rows(i * size, (i + 1) * size)));
+        if (state.isDrafting()) {
+            return batches.stream()
+                    .map(batch -> drafts.orElseThrow().training.batch(batch, version()))
+                    .toList();
+        }
+        return adversarial.generate(batches, state);
+    }
+
+    /** Derives the masks, patches and noise of a batch for the discriminator from the seed and the batch id. */
+    private List<Row> rowsOf(BatchId batch) {
+        SiteId site = batch.site();
+        Seed seed = new Seed(run.seed()).at("noise").at(site.slug()).at(batch.sequence());
+        List<Row> rows = new ArrayList<>();
+        if (drafts.isEmpty()) {
+            for (MaskUse use : masks.choose(batch, run.batchSize())) {
+                long noise = seed.at(rows.size()).value();
+                rows.add(
+                        new Row(use, GeneratorInput.withoutDraft(run, labels(site, use), site, noise), use.patch(run)));
             }
+            return rows;
         }
-        return generated;
+        SplittableRandom random = seed.random();
+        for (int row = 0; row < run.batchSize(); row++) {
+            DraftPool.Draft draft =
+                    drafts.get().pool().choose(style(site), batch.sequence() * run.batchSize() + row, random);
+            MaskUse use = masks.withPatches(site, draft.use(), 1, new Seed(random.nextLong()))
+                    .get(0);
+            Crop patch = use.patch(run);
+            Condition condition = GeneratorInput.withDraft(
+                    run, labels(site, use), draft.image(), patch, style(site), random.nextLong());
+            rows.add(new Row(use, condition, new Crop(0, 0, patch.side())));
+        }
+        return rows;
     }
 
-    /** Masks and noise are derived from the seed and the batch id, so a pass can be recomputed at any time. */
-    private FloatTensor forward(List<BatchId> batches) {
-        List<GeneratorInput> inputs = new ArrayList<>();
-        LongStream.Builder allSeeds = LongStream.builder();
-        for (BatchId batch : batches) {
-            Seed seed = new Seed(run.seed()).at("noise").at(batch.site().slug()).at(batch.sequence());
-            long[] seeds = IntStream.range(0, run.batchSize())
-                    .mapToLong(row -> seed.at(row).value())
-                    .toArray();
-            inputs.add(patches(masks.choose(batch, run.batchSize()), batch.site(), seeds));
-            LongStream.of(seeds).forEach(allSeeds);
-        }
-        passes.begin(batches);
-        network.parameters().assign(versions.at(state.generatedAt(batches.get(0))));
-        NamedTensors outputs = network.forward(
-                NamedTensors.concatRows(
-                        inputs.stream().map(GeneratorInput::tensors).toList()),
-                allSeeds.build().toArray());
-        for (int i = 0; i < batches.size(); i++) {
-            NamedTensors ofBatch = outputs.rows(i * run.batchSize(), (i + 1) * run.batchSize());
-            penalties.put(batches.get(i), inputs.get(i).penaltyGradient(ofBatch));
-        }
-        return outputs.get(IMAGE);
-    }
-
-    private GeneratorInput patches(List<MaskUse> uses, SiteId site, long[] seeds) {
-        List<LabelMap> patches =
-                uses.stream().map(use -> masks.patch(site, use)).toList();
-        return GeneratorInput.of(run, patches, site, style(site).painter(), seeds);
-    }
-
-    /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
-    private <T> List<List<T>> inPasses(List<T> batches) {
-        return LazyList.partition(batches, run.mode() == FoldMode.ASYNC ? 1 : run.rowsPerPass() / run.batchSize());
+    private LabelMap labels(SiteId site, MaskUse use) {
+        return masks.labels(site, List.of(use)).get(0);
     }
 
     /**
-     * Generates images with the moving average of the weights, which improves quality. Does not affect training.
-     *
-     * @param style the site whose style the images should have
-     * @param noise one seed per image
-     * @return [B, C, H, W] in [-1, 1]
+     * Generates the whole image of one of a member's first few masks with the averaged weights, and always with the same
+     * noise. Does not affect training.
      */
-    public FloatTensor sample(List<LabelMap> labels, SiteId style, long[] noise) {
-        passes.begin(List.of());
-        network.parameters().assign(average);
-        return network.forward(
-                        GeneratorInput.of(run, labels, style, style(style).painter(), noise)
-                                .tensors(),
-                        noise)
-                .get(IMAGE);
+    public TrainingSample preview(SiteId site, int number) {
+        long noise = new Seed(run.seed()).at("preview").at(number).value();
+        Style style = style(site);
+        LabelMap mask =
+                labels(site, masks.choose(new BatchId(site, 0), number + 1).get(number));
+        Condition condition = drafts.map(own -> own.pool().get(style, number).image())
+                .map(draft -> GeneratorInput.withDraft(run, mask, draft, Crop.whole(mask), style, noise))
+                .orElseGet(() -> GeneratorInput.withoutDraft(run, mask, site, noise));
+        return new TrainingSample(renderer().image(condition, mask, style), mask);
     }
 
-    /** Returns a renderer with the averaged weights, which is valid until the next step. */
+    /** Returns a renderer with the averaged weights, which is valid until the next step. Do not close it. */
     public CaseRenderer renderer() {
-        passes.begin(List.of());
-        network.parameters().assign(average);
-        return CaseRenderer.of(run, network);
+        return new CaseRenderer(adversarial.run(), adversarial.averaged(), drafts.map(Drafts::sampler));
     }
 
     /** The averaged weights, with their provenance. */
     public NetworkFile averagedWeights() {
-        network.parameters().assign(average);
-        NetworkFile file = NetworkFile.of("generator", run, network.parameters(), Map.of());
+        NetworkFile file = renderer().weights(Map.of());
         return origin().map(file::withOrigin).orElse(file);
     }
 
+    /** Returns a member's style. */
     public Style style(SiteId site) {
-        return new Style(site, state.painter(run, site, masks.hasBodies(site)), masks.hasBodies(site));
+        return styles.computeIfAbsent(site, own -> new Style(own, masks.hasBodies(own), draftStyle(own)));
+    }
+
+    /**
+     * A site that the draft network has not learnt from borrows the style of one that it has. Preferred is a site that is
+     * still in use, then one that agrees in sharing bodies, then the one with most answers.
+     */
+    private DraftStyle draftStyle(SiteId site) {
+        if (drafts.isEmpty()) {
+            return DraftStyle.NONE;
+        }
+        Set<SiteId> learnt = state.learntByDraft(run.weighting());
+        DraftTraining training = drafts.get().training;
+        return training.sites().stream()
+                .max(Comparator.<SiteId, Boolean>comparing(learnt::contains)
+                        .thenComparing(site::equals)
+                        .thenComparing(other -> masks.hasBodies(other) == masks.hasBodies(site))
+                        .thenComparing(other -> members().get(other).draft().gradients()))
+                .map(source -> training.style(source, learnt))
+                .orElse(DraftStyle.NONE);
     }
 
     public RunSettings run() {
@@ -325,9 +293,12 @@ public final class CentralGenerator {
         return state.siteShares(run);
     }
 
-    /** Whether the weights that generated an open batch are still kept, which they are up to the staleness limit. */
+    /**
+     * Whether the answer to an open batch is still of use: a draft batch's until the draft is finished, and any other's
+     * up to the staleness limit.
+     */
     boolean canFold(BatchId batch) {
-        return versions.at(state.generatedAt(batch)) != null;
+        return state.isDraft(batch) ? state.isDrafting() : adversarial.hasVersion(state.generatedAt(batch));
     }
 
     /** A site's unanswered batches, oldest first. */
@@ -339,8 +310,14 @@ public final class CentralGenerator {
         return masks;
     }
 
+    /** The number of parameters that the discriminators' gradients train. */
     public int parameterCount() {
-        return network.parameters().count();
+        return adversarial.parameterCount();
+    }
+
+    /** The loss of the draft network's latest update in this process, if there has been one. */
+    public OptionalDouble draftLoss() {
+        return drafts.map(own -> own.training.loss()).orElse(OptionalDouble.empty());
     }
 
     /** Whether this process's engine, given the same state, computes the next record bit for bit as it was recorded. */
@@ -349,18 +326,22 @@ public final class CentralGenerator {
                 && (record.folds().isEmpty() || state.engine().equals(Engine.fingerprint()));
     }
 
-    /** Checksum of the current weights. */
+    /** Checksum of the weights that the latest step has changed, or of the initial ones. */
     public long checksum() {
-        return versions.current().checksum();
+        if (version().step() == 0) {
+            return initialChecksum;
+        }
+        return state.adversarialSteps() == 0 ? drafts.orElseThrow().training.checksum() : adversarial.checksum();
     }
 
+    /** Provenance of the initial weights; empty if they are random. */
     public Optional<WeightsOrigin> initialOrigin() {
-        return initialOrigin;
+        return initialWeights.map(NetworkFile::origin);
     }
 
     /** Provenance of the current weights, including earlier runs; empty while they are random. */
     public Optional<WeightsOrigin> origin() {
-        return Stream.concat(initialOrigin.stream(), state.origin().stream()).reduce(WeightsOrigin::then);
+        return Stream.concat(initialOrigin().stream(), state.origin().stream()).reduce(WeightsOrigin::then);
     }
 
     public RunState state() {
@@ -369,55 +350,90 @@ public final class CentralGenerator {
 
     /** Returns a snapshot that is valid until the next step. */
     public Snapshot<Saved> snapshot(long journalPosition) {
-        Map<String, Supplier<float[]>> tensors = new TreeMap<>();
-        tensors.put(WEIGHTS, versions.current()::asArray);
-        tensors.put(AVERAGE, average::asArray);
-        versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
-        distillation.teachers().forEach((site, teacher) -> tensors.put(TEACHER + site, teacher::asArray));
-        return new Snapshot<>(
-                        new Saved(
-                                journalPosition,
-                                state,
-                                versions.earlierSteps(),
-                                distillation.channels(),
-                                origin().orElse(null)),
-                        tensors)
-                .with(optimizer.state());
+        Snapshot<List<Long>> ofAdversarial = adversarial.snapshot();
+        Optional<Snapshot<DraftTraining.State>> ofDraft = drafts.map(own -> own.training.snapshot());
+        Map<String, Supplier<float[]>> tensors = new TreeMap<>(ofAdversarial.tensors());
+        ofDraft.ifPresent(snapshot -> tensors.putAll(snapshot.tensors()));
+        var saved = new Saved(
+                journalPosition,
+                state,
+                ofAdversarial.state(),
+                ofDraft.map(Snapshot::state).orElse(null),
+                members().keySet().stream().map(this::style).toList(),
+                origin().orElse(null));
+        return new Snapshot<>(saved, tensors);
     }
 
     /** Restores a snapshot and returns the journal position from which to continue. */
     public long restore(Snapshot<Saved> snapshot) {
-        Parameters parameters = network.parameters();
-        state = snapshot.state().run();
+        Saved saved = snapshot.state();
+        state = saved.run();
         members().forEach((site, member) -> masks.freeze(site, member.masksEnd()));
-        passes.clear();
-        versions.clear();
-        for (long step : snapshot.state().earlierSteps()) {
-            versions.add(step, parameters.store(snapshot.tensor(WEIGHTS + "." + step)));
-        }
-        versions.add(version().step(), parameters.store(snapshot.tensor(WEIGHTS)));
-        average.close();
-        average = parameters.store(snapshot.tensor(AVERAGE));
-        distillation.restore(
-                state.away(run.weighting()).stream()
-                        .collect(Collectors.toMap(
-                                site -> site, site -> parameters.store(snapshot.tensor(TEACHER + site)))),
-                snapshot.state().channels());
-        optimizer.restore(snapshot.adam(version().step()));
-        return snapshot.state().journalPosition();
+        createNetworks();
+        styles.clear();
+        adversarial.restore(new Snapshot<>(saved.earlierSteps(), snapshot.tensors()), state);
+        drafts.ifPresent(own -> {
+            own.training.restore(saved.draftOrNull(), snapshot::tensor);
+            own.isSamplerCurrent = false;
+        });
+        return saved.journalPosition();
+    }
+
+    /** Frees the networks that the generator has created itself. */
+    @Override
+    public void close() {
+        closers.forEach(Runnable::run);
+        closers.clear();
     }
 
     /**
      * The JSON part of a snapshot.
      *
      * @param earlierSteps the steps whose weights are still needed by open batches
-     * @param channels the image channels that each site has trained
+     * @param draftOrNull null in a run without a draft
+     * @param styles of all members, needed to generate images from the snapshot
      * @param originOrNull the value of {@link #origin}, needed to export weights from the snapshot
      */
     public record Saved(
             long journalPosition,
             RunState run,
             List<Long> earlierSteps,
-            Map<SiteId, Set<Integer>> channels,
+            DraftTraining.State draftOrNull,
+            List<Style> styles,
             WeightsOrigin originOrNull) {}
+
+    /** The draft's training, and a second network with its averaged weights, which samples the drafts. */
+    private final class Drafts {
+
+        final DraftTraining training;
+        boolean isSamplerCurrent;
+
+        private final DenoisingNetwork sampler = DraftStyle.network(run);
+        private final DraftPool pool = new DraftPool(run, masks, sampler);
+
+        Drafts() {
+            DenoisingNetwork network = DraftStyle.network(run);
+            closers.addAll(List.of(network::close, sampler::close));
+            Map<String, FloatTensor> pretrained =
+                    initialWeights.map(NetworkFile::draftTensors).orElse(Map.of());
+            if (!pretrained.isEmpty()) {
+                StateDictionary.assign(network.parameters(), pretrained);
+            }
+            training = new DraftTraining(run, masks, network);
+        }
+
+        DenoisingNetwork sampler() {
+            if (!isSamplerCurrent) {
+                sampler.parameters().assign(training.averagedWeights());
+                pool.clear();
+                isSamplerCurrent = true;
+            }
+            return sampler;
+        }
+
+        DraftPool pool() {
+            sampler();
+            return pool;
+        }
+    }
 }

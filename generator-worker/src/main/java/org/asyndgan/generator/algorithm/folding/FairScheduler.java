@@ -36,7 +36,7 @@ final class FairScheduler {
         this.run = run;
     }
 
-    /** Returns up to {@code max} new batches for the joined sites. The caller must open all of them. */
+    /** Returns up to {@code max} new batches for the active sites. The caller must open all of them. */
     List<BatchId> assign(RunState state, long max) {
         Map<SiteId, Double> shares = state.shares(run.weighting());
         int staleness = run.allowedStaleness(state.members().size());
@@ -78,7 +78,8 @@ final class FairScheduler {
         Map<SiteId, Long> counts = new HashMap<>();
         for (SiteId site : shares.keySet()) {
             Member member = state.members().get(site);
-            counts.put(site, member.contribution().gradients() + member.open().size() + added.getOrDefault(site, 0));
+            counts.put(
+                    site, state.contribution(member).gradients() + member.open().size() + added.getOrDefault(site, 0));
         }
         long total = counts.values().stream().mapToLong(Long::longValue).sum();
         shares.forEach(

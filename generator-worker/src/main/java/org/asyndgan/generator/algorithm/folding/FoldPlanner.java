@@ -31,7 +31,7 @@ import org.asyndgan.protocol.port.Arrival.Source;
  * Plans the next journal record: which sites take part, how gradients are weighted, and which batches to generate.
  *
  * <p>{@link Membership} decides who takes part, {@link PendingAnswers} which gradients are valid, and the
- * {@link FoldPolicy} when to step. A step folds all pending gradients, and the first step always waits for the quorum.
+ * {@link FoldPolicy} when to step. A step normally folds all pending gradients, and the first step always waits for the quorum.
  * A site has few open batches, so an absent site is not flooded and no heartbeat is needed.
  *
  * <p>The planner has no durable state: after a crash, input that is not in the journal is reread. Not thread-safe.
@@ -116,19 +116,23 @@ public final class FoldPlanner {
             return nextRevision(Member::altersDataset);
         }
         List<MemberChange> changes = membership.changes();
-        if (generator.members().isEmpty() && changes.size() < membership.quorum()) {
+        if (generator.members().isEmpty() && changes.size() < sitesNeededToBegin(changes)) {
             return Optional.empty();
         }
         boolean hasData = missingSites().isEmpty();
         long needed = sitesNeeded(isDeadlineOver);
         RunState state = generator.state().with(changes);
         answers.retainJoined(state);
-        List<PendingAnswers.Waiting> due =
-                hasData && answers.sitesWithGradient() >= needed ? answers.drainGradients() : List.of();
+        List<PendingAnswers.Waiting> due = hasData && answers.sitesWithGradient() >= needed
+                ? answers.drainGradients(policy.maxFolds(state))
+                : List.of();
         List<Fold> folds = folds(due, state);
-        List<Drop> drops = answers.drainDrops();
         GeneratorVersion made =
                 folds.isEmpty() ? state.version() : state.version().next();
+        if (state.isDrafting() && made.step() == state.draftSteps()) {
+            answers.dropDraftAnswers();
+        }
+        List<Drop> drops = answers.drainDrops();
         RunState closed = state.after(new FoldRecord(made, folds, drops, List.of(), List.of(), Map.of(), 0));
         List<BatchId> batches =
                 hasData && made.step() < run.steps() ? policy.newBatches(closed, maxBatches()) : List.of();
@@ -140,6 +144,13 @@ public final class FoldPlanner {
         Map<BatchId, SiteGradient> gradients = new TreeMap<>();
         due.forEach(answer -> gradients.put(answer.gradient().batch(), answer.gradient()));
         return Optional.of(new FoldStep(record, gradients));
+    }
+
+    /** The first members decide whether the run has a draft, so a quorum without any denoiser waits for the others. */
+    private long sitesNeededToBegin(List<MemberChange> changes) {
+        boolean lacksDenoiser = run.draftSteps() > 0 && changes.stream().noneMatch(MemberChange::hasDenoiser);
+        return Math.max(
+                membership.quorum(), lacksDenoiser ? membership.expected().size() : 0);
     }
 
     private long sitesNeeded(boolean isDeadlineOver) {
@@ -162,8 +173,10 @@ public final class FoldPlanner {
     }
 
     private long maxBatches() {
-        int size = run.patchSize();
-        return Math.max(1, MAX_ELEMENTS / FloatTensor.elements(run.batchSize(), run.channels(), size, size));
+        long elements = Math.max(
+                FloatTensor.elements(run.batchShape()),
+                run.hasDraft() ? FloatTensor.elements(run.draftBatchShape()) : 0);
+        return Math.max(1, MAX_ELEMENTS / elements);
     }
 
     /** Plans a record with only the accepted changes of members, if there are any. */

@@ -28,6 +28,9 @@ sealed interface FoldPolicy permits SyncPolicy, AsyncPolicy {
     /** Whether a step other than the first needs gradients from a quorum of sites. */
     boolean needsQuorum(boolean isDeadlineOver);
 
+    /** The most gradients that the next step may fold. */
+    int maxFolds(RunState state);
+
     /** Returns the weight, before clipping, of a gradient from a site with this share π_j. */
     double weight(double share, long staleness);
 

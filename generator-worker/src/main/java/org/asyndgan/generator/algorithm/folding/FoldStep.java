@@ -1,6 +1,5 @@
 package org.asyndgan.generator.algorithm.folding;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
@@ -42,11 +41,9 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
         return new FoldStep(record, gradients);
     }
 
-    /** Returns π_j · s · ∂L_j/∂ŷ for the given folds, concatenated along axis 0. */
-    FloatTensor weighted(List<FoldRecord.Fold> folds) {
-        return FloatTensor.concatRows(folds.stream()
-                .map(fold -> gradients.get(fold.batch()).gradient().times(fold.weight()))
-                .toList());
+    /** Returns π_j · s · ∂L_j/∂ŷ for one fold. */
+    FloatTensor weighted(FoldRecord.Fold fold) {
+        return gradients.get(fold.batch()).gradient().times(fold.weight());
     }
 
     public Map<SiteId, SiteReport> reports() {

@@ -1,26 +1,64 @@
 package org.asyndgan.generator.algorithm.folding;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import org.asyndgan.generator.algorithm.image.Painter;
+import org.asyndgan.generator.algorithm.draft.DraftTraining;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFile;
 
-/** The part of a generator's snapshot that is needed to export its weights; {@code sites} are those whose style may be used. */
-public record GeneratorSnapshot(long step, Set<SiteId> sites, Optional<WeightsOrigin> origin) {
+/** Reads a generator's snapshot outside its worker, to export its weights or to generate images. */
+public final class GeneratorSnapshot {
 
-    public static GeneratorSnapshot read(SnapshotFile file) {
-        CentralGenerator.Saved saved = file.read(CentralGenerator.Saved.class).state();
-        Set<SiteId> sites = new TreeSet<>(saved.run().members().keySet());
-        sites.removeIf(site -> !saved.run().members().get(site).status().allowsUse());
-        return new GeneratorSnapshot(saved.run().version().step(), sites, Optional.ofNullable(saved.originOrNull()));
+    private final RunSettings run;
+    private final Snapshot<CentralGenerator.Saved> snapshot;
+
+    public GeneratorSnapshot(SnapshotFile file) {
+        this.run = file.identity().run();
+        this.snapshot = file.read(CentralGenerator.Saved.class);
     }
 
-    /** Reads the painter of a site's style. */
-    public static Painter painter(SnapshotFile file, SiteId style, boolean sharesBodies) {
-        RunState state = file.read(CentralGenerator.Saved.class).state().run();
-        return state.painter(file.identity().run(), style, sharesBodies);
+    public long step() {
+        return snapshot.state().run().version().step();
+    }
+
+    public Optional<WeightsOrigin> origin() {
+        return Optional.ofNullable(snapshot.state().originOrNull());
+    }
+
+    /** The sites whose style may be used. */
+    public List<SiteId> sites() {
+        return snapshot.state().styles().stream()
+                .map(Style::site)
+                .filter(site ->
+                        snapshot.state().run().members().get(site).status().allowsUse())
+                .toList();
+    }
+
+    /** Returns the style of any site that had joined; empty for another site. */
+    public Optional<Style> style(SiteId site) {
+        return snapshot.state().styles().stream()
+                .filter(style -> style.site().equals(site))
+                .findAny();
+    }
+
+    /**
+     * Creates the networks. The caller closes the result.
+     *
+     * @param isAveraged whether the adversarially trained network gets the moving average of its weights, as the draft
+     *     network always does
+     */
+    public CaseRenderer open(boolean isAveraged) {
+        boolean lacksDraft = snapshot.state().run().draftSteps() == 0;
+        CaseRenderer renderer = CaseRenderer.open(lacksDraft ? run.withoutDraft() : run);
+        renderer.network().parameters().assign(snapshot.tensor(isAveraged ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
+        if (snapshot.state().draftOrNull() != null) {
+            renderer.draft().orElseThrow().parameters().assign(DraftTraining.averagedWeightsIn(snapshot));
+        }
+        return renderer;
     }
 }

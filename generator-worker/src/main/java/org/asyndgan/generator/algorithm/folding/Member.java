@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.asyndgan.protocol.BatchId;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Status;
@@ -18,12 +17,13 @@ import org.asyndgan.protocol.PrivacyStatement;
  * @param copyCheck the combination of all copy check statuses that the site has reported in this run
  * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  * @param masksEnd offset after the site's last mask that is used for training
- * @param statistics those with which it first joined
+ * @param hasDenoiser whether it answers draft batches
  * @param since step at which it first joined
  * @param until if its status does not allow the use of its masks, the last step at which it did
  * @param nextSequence number of its next batch
  * @param open the site's unanswered batches, as a map from sequence number to the step that generated the batch
- * @param contribution the gradients folded so far
+ * @param draft its denoiser's answers that have been folded
+ * @param contribution its discriminator's gradients that have been folded
  */
 public record Member(
         Status status,
@@ -31,11 +31,12 @@ public record Member(
         CopyCheckStatus copyCheck,
         PrivacyStatement privacyOrNull,
         long masksEnd,
-        ClassStatistics statistics,
+        boolean hasDenoiser,
         long since,
         long until,
         long nextSequence,
         SortedMap<Long, Long> open,
+        Contribution draft,
         Contribution contribution) {
 
     public Member {
@@ -51,11 +52,12 @@ public record Member(
                 change.copyCheck(),
                 change.privacy().orElse(null),
                 change.masksEnd(),
-                before.map(Member::statistics).orElse(change.statistics()),
+                change.hasDenoiser(),
                 before.map(Member::since).orElse(step),
                 wasOutOfUse ? before.get().until() : step,
                 before.map(Member::nextSequence).orElse(0L),
                 before.map(Member::open).orElseGet(TreeMap::new),
+                before.map(Member::draft).orElse(Contribution.NONE),
                 before.map(Member::contribution).orElse(Contribution.NONE));
     }
 
@@ -85,21 +87,35 @@ public record Member(
     Member opening(BatchId batch, long step) {
         SortedMap<Long, Long> more = new TreeMap<>(open);
         more.put(batch.sequence(), step);
-        return with(batch.sequence() + 1, more, contribution);
+        return with(batch.sequence() + 1, more, draft, contribution);
     }
 
     Member closing(BatchId batch) {
         SortedMap<Long, Long> fewer = new TreeMap<>(open);
         fewer.remove(batch.sequence());
-        return with(nextSequence, fewer, contribution);
+        return with(nextSequence, fewer, draft, contribution);
     }
 
-    Member folding(FoldRecord.Fold fold) {
-        return with(nextSequence, open, contribution.plus(fold)).closing(fold.batch());
+    Member folding(FoldRecord.Fold fold, boolean isDraft) {
+        Member counted = isDraft
+                ? with(nextSequence, open, draft.plus(fold), contribution)
+                : with(nextSequence, open, draft, contribution.plus(fold));
+        return counted.closing(fold.batch());
     }
 
-    private Member with(long next, SortedMap<Long, Long> batches, Contribution folded) {
+    private Member with(long next, SortedMap<Long, Long> batches, Contribution ofDraft, Contribution folded) {
         return new Member(
-                status, images, copyCheck, privacyOrNull, masksEnd, statistics, since, until, next, batches, folded);
+                status,
+                images,
+                copyCheck,
+                privacyOrNull,
+                masksEnd,
+                hasDenoiser,
+                since,
+                until,
+                next,
+                batches,
+                ofDraft,
+                folded);
     }
 }

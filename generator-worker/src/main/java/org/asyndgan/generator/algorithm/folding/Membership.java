@@ -121,7 +121,7 @@ final class Membership {
                 copyChecks.get(site),
                 manifest.privacy(),
                 masksEnd,
-                manifest.statistics());
+                manifest.hasDenoiser());
         return statusOf(site) == Status.JOINED ? Optional.of(change) : Optional.empty();
     }
 
@@ -131,8 +131,13 @@ final class Membership {
         var stated = manifests.containsKey(site) ? manifests.get(site).privacy() : member.privacy();
         var privacy = PrivacyStatement.weaker(member.privacy(), stated);
         var copyCheck = member.copyCheck().and(copyChecks.getOrDefault(site, member.copyCheck()));
-        var change = new MemberChange(site, statusOf(site), member.images(), copyCheck, privacy, member.masksEnd());
-        return change.status() == member.status() && copyCheck == member.copyCheck() && privacy.equals(member.privacy())
+        boolean hasDenoiser = manifests.containsKey(site) ? manifests.get(site).hasDenoiser() : member.hasDenoiser();
+        var change = new MemberChange(
+                site, statusOf(site), member.images(), copyCheck, privacy, member.masksEnd(), hasDenoiser);
+        return change.status() == member.status()
+                        && hasDenoiser == member.hasDenoiser()
+                        && copyCheck == member.copyCheck()
+                        && privacy.equals(member.privacy())
                 ? Optional.empty()
                 : Optional.of(change);
     }
@@ -174,11 +179,12 @@ final class Membership {
                 && generator.masks().received(site) >= manifests.get(site).masks();
     }
 
-    /** Returns the joined sites or, before the first record, the sites that may still join. */
+    /** Returns the active sites or, before the first record, the sites that may still join. */
     List<SiteId> expected() {
         boolean hasBegun = !generator.members().isEmpty();
         return (hasBegun ? generator.members().keySet() : invited)
                 .stream()
+                        .filter(generator.state()::isNeeded)
                         .filter(site -> statusOf(site) == Status.JOINED || (!hasBegun && isPreparing(site)))
                         .toList();
     }
@@ -192,6 +198,7 @@ final class Membership {
 
     private boolean mayTakePart(SiteId site) {
         return invited.contains(site)
+                && generator.state().isNeeded(site)
                 && !revoked.contains(site)
                 && statusOf(site) != Status.SUSPENDED
                 && !(generator.members().containsKey(site) && consentOf(site) == Status.WITHDRAWN)
@@ -216,6 +223,7 @@ final class Membership {
 
     long joinedOrPreparing() {
         return invited.stream()
+                .filter(generator.state()::isNeeded)
                 .filter(site -> statusOf(site) == Status.JOINED || isPreparing(site))
                 .count();
     }
@@ -229,7 +237,7 @@ final class Membership {
         long presentImages = 0;
         long missingImages = 0;
         for (SiteId site : known()) {
-            if (isPresent.test(statusOf(site))) {
+            if (isPresent.test(statusOf(site)) && generator.state().isNeeded(site)) {
                 presentImages += imagesOf(site);
             } else if (mayTakePart(site)) {
                 missingImages += imagesOf(site);

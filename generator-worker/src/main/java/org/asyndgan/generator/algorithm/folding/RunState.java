@@ -1,20 +1,17 @@
 package org.asyndgan.generator.algorithm.folding;
 
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.asyndgan.generator.algorithm.image.Painter;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.protocol.BatchId;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.MemberChange;
@@ -33,6 +30,7 @@ import org.asyndgan.protocol.WeightsOrigin;
  * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
  * @param engine fingerprint of the engine that computes the next step; empty before the first record
+ * @param draftSteps number of first steps that train the draft network; 0 if none of the first members had a denoiser
  * @param revision number of records that have changed members since the latest step
  */
 public record RunState(
@@ -40,9 +38,8 @@ public record RunState(
         Map<SiteId, Member> members,
         Map<SiteId, Long> positions,
         String engine,
+        long draftSteps,
         int revision) {
-
-    static final RunState INITIAL = new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", 0);
 
     private static final double MIN_LEARNT = 0.1;
 
@@ -51,9 +48,16 @@ public record RunState(
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
+    static RunState initial(RunSettings run) {
+        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", run.draftSteps(), 0);
+    }
+
     RunState after(FoldRecord record) {
-        Map<SiteId, Member> after = new TreeMap<>(with(record.members()).members);
-        record.folds().forEach(fold -> after.compute(fold.batch().site(), (site, member) -> member.folding(fold)));
+        RunState changed = with(record.members());
+        Map<SiteId, Member> after = new TreeMap<>(changed.members);
+        record.folds()
+                .forEach(fold ->
+                        after.compute(fold.batch().site(), (site, member) -> member.folding(fold, isDrafting())));
         record.drops()
                 .forEach(drop -> after.compute(drop.batch().site(), (site, member) -> member.closing(drop.batch())));
         long step = record.made().step();
@@ -66,6 +70,7 @@ public record RunState(
                 after,
                 read,
                 record.engine().isEmpty() ? engine : record.engine(),
+                changed.draftSteps,
                 record.folds().isEmpty() ? revised : 0);
     }
 
@@ -75,7 +80,39 @@ public record RunState(
             after.compute(
                     change.site(), (site, before) -> Member.after(change, Optional.ofNullable(before), version.step()));
         }
-        return new RunState(version, after, positions, engine, revision);
+        boolean beginsWithoutDenoiser =
+                members.isEmpty() && !changes.isEmpty() && changes.stream().noneMatch(MemberChange::hasDenoiser);
+        return new RunState(version, after, positions, engine, beginsWithoutDenoiser ? 0 : draftSteps, revision);
+    }
+
+    /** Whether the run has begun, and its next step trains the draft network. */
+    public boolean isDrafting() {
+        return !members.isEmpty() && version.step() < draftSteps;
+    }
+
+    /** Whether an open batch is a draft batch. */
+    boolean isDraft(BatchId batch) {
+        return generatedAt(batch) < draftSteps;
+    }
+
+    /** The number of steps that the discriminators' gradients have driven. */
+    long adversarialSteps() {
+        return Math.max(0, version.step() - draftSteps);
+    }
+
+    /** The learning rate of the next such step. */
+    public double learningRate(RunSettings run) {
+        return run.rate().at(adversarialSteps(), run.steps() - draftSteps);
+    }
+
+    /** Whether a site has a part in the current stage. That of the draft has none for a member without a denoiser. */
+    public boolean isNeeded(SiteId site) {
+        return !isDrafting() || !members.containsKey(site) || members.get(site).hasDenoiser();
+    }
+
+    /** Whether a site is joined and gets batches in the current stage. */
+    boolean isActive(SiteId site) {
+        return has(site, Status.JOINED) && isNeeded(site);
     }
 
     /** This run's contribution to the weights, with the privacy of its weakest site; empty until a site has joined. */
@@ -86,35 +123,13 @@ public record RunState(
                 .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), weakest));
     }
 
-    /**
-     * Returns the painter of a site's style. What the site has not published comes from the largest site that has.
-     * Class 0 is air at sites that share body masks and includes the patient at others, so the two groups do not mix.
-     */
-    Painter painter(RunSettings run, SiteId style, boolean sharesBodies) {
-        ClassStatistics fallback = usableStatistics().stream()
-                .filter(other -> !run.image().body() || other.hasClass(BodyMask.BODY) == sharesBodies)
-                .reduce(ClassStatistics.NONE, ClassStatistics::completedBy);
-        ClassStatistics own = members.containsKey(style) ? members.get(style).statistics() : ClassStatistics.NONE;
-        return new Painter(run.channels(), own, fallback);
-    }
-
-    /** The published statistics of the sites whose data may be used, largest site first. */
-    List<ClassStatistics> usableStatistics() {
-        return members.values().stream()
-                .filter(member ->
-                        member.status().allowsUse() && !member.statistics().equals(ClassStatistics.NONE))
-                .sorted(Comparator.comparingInt(Member::images).reversed())
-                .map(Member::statistics)
-                .toList();
-    }
-
     public boolean has(SiteId site, Status status) {
         return members.containsKey(site) && members.get(site).status() == status;
     }
 
-    /** Returns the share π_j of each joined site. The shares sum to 1. */
+    /** Returns the share π_j of each active site. The shares sum to 1. */
     Map<SiteId, Double> shares(SiteWeighting weighting) {
-        return shares(weighting, site -> has(site, Status.JOINED));
+        return shares(weighting, this::isActive);
     }
 
     private Map<SiteId, Double> shares(SiteWeighting weighting, Predicate<SiteId> isCounted) {
@@ -125,50 +140,59 @@ public record RunState(
         return weighting.weigh(images);
     }
 
-    /**
-     * Returns π_j among the sites that the generator has learnt: those whose status allows their use, and that have
-     * had at least a tenth of their share of all members' gradients or weight. After the first step, that takes at
-     * least one gradient.
-     */
+    /** Returns π_j among the sites with a denoiser whose answers may be used, whether they are present or not. */
+    Map<SiteId, Double> draftShares(SiteWeighting weighting) {
+        return shares(
+                weighting,
+                site -> members.get(site).status().allowsUse()
+                        && (members.get(site).hasDenoiser()
+                                || members.get(site).draft().gradients() > 0));
+    }
+
+    /** Returns π_j among the sites that the generator has learnt, from their denoiser or their discriminator. */
     public Map<SiteId, Double> learnt(SiteWeighting weighting) {
-        Map<SiteId, Double> planned = shares(weighting, site -> true);
-        double gradients = sum(Contribution::gradients);
-        double weight = sum(Contribution::weight);
-        return shares(weighting, site -> {
-            Contribution own = members.get(site).contribution();
-            return members.get(site).status().allowsUse()
-                    && (own.gradients() > 0 || gradients == 0)
-                    && (own.gradients() >= MIN_LEARNT * planned.get(site) * gradients
-                            || own.weight() >= MIN_LEARNT * planned.get(site) * weight);
-        });
+        Set<SiteId> byDraft = learntByDraft(weighting);
+        boolean hasNoFold = version.step() == 0;
+        return shares(
+                weighting,
+                site -> members.get(site).status().allowsUse()
+                        && (hasNoFold || byDraft.contains(site) || hasTaught(site, Member::contribution, weighting)));
     }
 
-    private double sum(ToDoubleFunction<Contribution> value) {
-        return members.values().stream()
-                .map(Member::contribution)
-                .mapToDouble(value)
-                .sum();
+    /** The sites whose status allows their use, and whose style the draft network has learnt. */
+    Set<SiteId> learntByDraft(SiteWeighting weighting) {
+        return shares(
+                        weighting,
+                        site -> members.get(site).status().allowsUse() && hasTaught(site, Member::draft, weighting))
+                .keySet();
     }
 
-    /** The learnt sites that have left or are absent. */
-    Set<SiteId> away(SiteWeighting weighting) {
-        Set<SiteId> away = new TreeSet<>(members.keySet());
-        away.removeIf(site ->
-                has(site, Status.JOINED) || members.get(site).contribution().gradients() == 0);
-        if (!away.isEmpty()) {
-            away.retainAll(learnt(weighting).keySet());
-        }
-        return away;
+    /** Whether a site has had at least one gradient of a stage, and a tenth of its share of them or of their weight. */
+    private boolean hasTaught(SiteId site, Function<Member, Contribution> stage, SiteWeighting weighting) {
+        double minimum = MIN_LEARNT * shares(weighting, any -> true).get(site);
+        Contribution own = stage.apply(members.get(site));
+        return own.gradients() > 0
+                && (own.gradients() >= minimum * sum(stage, Contribution::gradients)
+                        || own.weight() >= minimum * sum(stage, Contribution::weight));
     }
 
-    /** Returns the planned and actual share of every site that has ever joined. */
+    private double sum(Function<Member, Contribution> stage, ToDoubleFunction<Contribution> value) {
+        return members.values().stream().map(stage).mapToDouble(value).sum();
+    }
+
+    /** What has been folded from a member in the current stage. */
+    Contribution contribution(Member member) {
+        return isDrafting() ? member.draft() : member.contribution();
+    }
+
+    /** Returns the planned and actual share of every site that has ever joined, in the current stage. */
     Map<SiteId, SiteShare> siteShares(RunSettings run) {
         Map<SiteId, Double> learnt = learnt(run.weighting());
-        double gradients = sum(Contribution::gradients);
-        double weight = sum(Contribution::weight);
+        double gradients = sum(this::contribution, Contribution::gradients);
+        double weight = sum(this::contribution, Contribution::weight);
         Map<SiteId, SiteShare> all = new TreeMap<>();
         shares(run.weighting(), site -> true).forEach((site, planned) -> {
-            Contribution own = members.get(site).contribution();
+            Contribution own = contribution(members.get(site));
             double clipped = weight == 0 ? 0 : own.weight() / weight;
             double actual = run.mode() == FoldMode.SYNC ? clipped : own.gradients() / Math.max(1, gradients);
             all.put(site, new SiteShare(planned, actual, clipped, learnt.getOrDefault(site, 0.0)));
@@ -192,13 +216,13 @@ public record RunState(
         return members.keySet().stream()
                 .flatMap(site -> openOf(site).stream())
                 .filter(batch -> version.step() - generatedAt(batch) <= maxStaleness)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** Returns one new batch for each joined site that has no open one, up to {@code max}. */
+    /** Returns one new batch for each active site that has no open one, up to {@code max}. */
     List<BatchId> batchesForIdleSites(long max) {
         return members.keySet().stream()
-                .filter(site -> has(site, Status.JOINED) && openOf(site).isEmpty())
+                .filter(site -> isActive(site) && openOf(site).isEmpty())
                 .map(site -> new BatchId(site, nextSequence(site)))
                 .limit(max)
                 .toList();

@@ -31,6 +31,11 @@ record SyncPolicy(RunSettings run) implements FoldPolicy {
     }
 
     @Override
+    public int maxFolds(RunState state) {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
     public double weight(double share, long staleness) {
         return share * (1 + staleness);
     }

@@ -1,49 +1,121 @@
 package org.asyndgan.generator.algorithm.image;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.ClassLayout;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 
 /**
- * Generates the whole images of a case. All its slices have one appearance and continuous noise.
+ * Generates the whole images of a case: the draft of each slice, and then its refinement. It uses the weights that the
+ * networks have at that time. Not thread-safe.
  *
- * @param images makes the image of one slice, [1, C, H, W] in [-1, 1]
+ * @param run the settings that describe the networks; see {@link RunSettings#withoutDraft}
+ * @param network the refiner, or the paper's generator if there is no draft
  */
-public record CaseRenderer(RunSettings run, Function<Condition, FloatTensor> images) {
+public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingNetwork> draft)
+        implements AutoCloseable {
 
-    /** Returns a renderer that uses the weights that the generator network has at the time of each slice. */
-    public static CaseRenderer of(RunSettings run, Network network) {
+    /** The draft network is fastest per slice at about this batch size. */
+    private static final int SLICES_PER_PASS = 8;
+
+    /**
+     * Creates the networks of a file that {@link #weights} has made. The caller closes the result.
+     *
+     * @throws IllegalArgumentException if the tensors do not fit the settings
+     */
+    public static CaseRenderer open(RunSettings run, NetworkFile file) {
+        CaseRenderer renderer = open(run);
+        try {
+            StateDictionary.assign(renderer.network.parameters(), file.tensorsWithoutDraft());
+            renderer.draft.ifPresent(network -> StateDictionary.assign(network.parameters(), file.draftTensors()));
+            return renderer;
+        } catch (IllegalArgumentException e) {
+            renderer.close();
+            throw e;
+        }
+    }
+
+    /** Creates a run's networks with random weights. The caller closes the result. */
+    public static CaseRenderer open(RunSettings run) {
         return new CaseRenderer(
-                run, condition -> network.forward(run.generatorNetwork().inputs(condition), condition.seed())
-                        .get(GeneratorArchitecture.IMAGE));
+                run,
+                run.generatorNetwork().open(0),
+                run.hasDraft() ? Optional.of(DraftStyle.network(run)) : Optional.empty());
+    }
+
+    /** Returns the current weights of both networks, with more metadata. */
+    public NetworkFile weights(Map<String, String> metadata) {
+        NetworkFile file = NetworkFile.of("generator", run, network.parameters(), metadata);
+        return draft.map(own -> file.withDraft(own.parameters())).orElse(file);
+    }
+
+    /** Generates all slices of a case; see {@link #render(CaseMask, Style, Seed, Predicate)}. */
+    public List<TrainingSample> render(CaseMask mask, Style style, Seed seed) {
+        List<TrainingSample> samples = new ArrayList<>();
+        render(mask, style, seed, samples::add);
+        return samples;
     }
 
     /**
-     * Returns a view that generates a slice at each access. Its labels are without the body class.
+     * Generates the slices of a case in order. Their labels are without the body class.
      *
      * @param mask with the run's classes; its body is ignored if the style has none
+     * @param consumer returns false to stop
+     * @return false if the consumer has stopped it
      */
-    public List<TrainingSample> render(CaseMask mask, Style style, Seed seed) {
-        boolean dropsBody = run.image().body() && !style.hasBodies();
-        CaseMask shown = dropsBody ? mask.map(slice -> BodyMask.withheld(BodyMask.removed(slice))) : mask;
-        return new LazyList<>(mask.depth(), z -> {
-            LabelMap painted = shown.slice(z);
-            FloatTensor image = images.apply(
-                            GeneratorInput.condition(run, painted, style.site(), style.painter(), seed.value(), z))
-                    .row(0);
-            return new TrainingSample(
-                    style.hasBodies() ? BodyMask.withCleanBackground(image, painted) : image,
-                    run.classLayout().toLabels(mask.slice(z)));
-        });
+    public boolean render(CaseMask mask, Style style, Seed seed, Predicate<TrainingSample> consumer) {
+        ClassLayout layout = run.classLayout();
+        List<LabelMap> shown = new LazyList<>(
+                mask.depth(),
+                z -> style.hasBodies() ? mask.slice(z) : layout.toClasses(layout.toLabels(mask.slice(z))));
+        Optional<DraftSampler> sampler = draft.map(own -> DraftSampler.ofVolume(run, own, style, seed.at("draft")));
+        int z = 0;
+        for (List<LabelMap> pass : LazyList.partition(shown, SLICES_PER_PASS)) {
+            List<LabelMap> slices = List.copyOf(pass);
+            Optional<List<FloatTensor>> drafts = sampler.map(own -> own.next(slices));
+            for (int row = 0; row < slices.size(); row++) {
+                LabelMap slice = slices.get(row);
+                long noise = seed.at(z++).value();
+                Condition condition = drafts.isPresent()
+                        ? GeneratorInput.withDraft(run, slice, drafts.get().get(row), Crop.whole(slice), style, noise)
+                        : GeneratorInput.withoutDraft(run, slice, style.site(), noise);
+                if (!consumer.test(new TrainingSample(image(condition, slice, style), layout.toLabels(slice)))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Returns the finished image [C, H, W] in [-1, 1] for the condition of a whole mask. */
+    public FloatTensor image(Condition condition, LabelMap mask, Style style) {
+        FloatTensor image = network.forward(run.generatorNetwork().inputs(condition), condition.seed())
+                .get(GeneratorArchitecture.IMAGE)
+                .row(0);
+        return style.hasBodies() ? style.withBlackBackground(BodyMask.withCleanBackground(image, mask), mask) : image;
+    }
+
+    /** Closes the networks. Call it only on the result of {@link #open}. */
+    @Override
+    public void close() {
+        network.close();
+        draft.ifPresent(DenoisingNetwork::close);
     }
 }

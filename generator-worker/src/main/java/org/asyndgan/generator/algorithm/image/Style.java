@@ -1,10 +1,22 @@
 package org.asyndgan.generator.algorithm.image;
 
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.SiteId;
 
 /**
  * What the generator needs to imitate one site.
  *
- * @param hasBodies whether its site shares bodies; without them, class 0 includes the patient
+ * @param hasBodies whether the site shares bodies; without them, class 0 includes the patient
+ * @param draft the site's own, or that of another site if the draft network has not learnt from this one
  */
-public record Style(SiteId site, Painter painter, boolean hasBodies) {}
+public record Style(SiteId site, boolean hasBodies, DraftStyle draft) {
+
+    /** Sets an image [C, H, W] to -1 outside the body, if all images of this style are. */
+    FloatTensor withBlackBackground(FloatTensor image, LabelMap mask) {
+        if (!hasBodies || !draft.isBackgroundBlack()) {
+            return image;
+        }
+        return FloatTensor.generate(i -> mask.at(i % mask.size()) == 0 ? -1 : image.at(i), image.shape());
+    }
+}

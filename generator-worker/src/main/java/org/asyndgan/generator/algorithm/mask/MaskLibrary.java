@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -188,6 +189,12 @@ public final class MaskLibrary {
             chosen.add(new MaskUse(header(slot).id(), flip.element()));
         }
         return chosen;
+    }
+
+    /** Selects one of a member's masks and its orientation at random. */
+    public MaskUse random(SiteId site, SplittableRandom random) {
+        int slot = of(site).inUse[random.nextInt(count(site))];
+        return new MaskUse(header(slot).id(), symmetry.sample(random).element());
     }
 
     /** Returns the selected masks, whole, with their flips and rotations applied. */

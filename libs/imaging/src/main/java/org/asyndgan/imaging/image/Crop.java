@@ -23,6 +23,11 @@ public record Crop(int top, int left, int side) {
         }
     }
 
+    /** All of a square mask. */
+    public static Crop whole(LabelMap mask) {
+        return new Crop(0, 0, mask.height());
+    }
+
     /** The middle of an image. */
     public static Crop centred(int height, int width, int side) {
         return new Crop((height - side) / 2, (width - side) / 2, side);

@@ -1,14 +1,11 @@
 package org.asyndgan.kafka.codec;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.schemas.ClassStatisticsField;
 import org.asyndgan.schemas.PrivacyField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
@@ -106,31 +103,5 @@ final class Fields {
                         stated.getNoise(),
                         stated.getRate(),
                         stated.getSpent()));
-    }
-
-    static List<ClassStatisticsField> encode(ClassStatistics statistics) {
-        return statistics.entries().stream()
-                .map(entry -> new ClassStatisticsField(
-                        entry.classIndex(),
-                        entry.channel(),
-                        entry.mean(),
-                        entry.common(),
-                        entry.specific(),
-                        entry.texture(),
-                        entry.coarseness()))
-                .toList();
-    }
-
-    static ClassStatistics decode(List<ClassStatisticsField> fields) {
-        return new ClassStatistics(fields.stream()
-                .map(field -> new ClassStatistics.Entry(
-                        field.getClassIndex(),
-                        field.getChannel(),
-                        field.getMean(),
-                        field.getCommon(),
-                        field.getSpecific(),
-                        field.getTexture(),
-                        field.getCoarseness()))
-                .toList());
     }
 }

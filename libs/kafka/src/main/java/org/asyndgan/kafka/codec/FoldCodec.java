@@ -16,7 +16,7 @@ import org.asyndgan.schemas.MemberStatus;
 
 record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
 
-    /** Each site needs less than 8 KiB per record, and up to 120 KiB of class statistics when it joins. */
+    /** Each site needs less than 8 KiB per record. */
     private static final int MAX_BYTES = 16 << 20;
 
     @Override
@@ -77,7 +77,7 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 CopyCheckField.valueOf(change.copyCheck().name()),
                 Fields.encode(change.privacy()),
                 change.masksEnd(),
-                Fields.encode(change.statistics()));
+                change.hasDenoiser());
     }
 
     private static BatchIdField field(BatchId batch) {
@@ -107,7 +107,7 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 CopyCheckStatus.valueOf(member.getCopyCheck().name()),
                 Fields.decode(member.getPrivacy()),
                 Fields.atLeast(0, "masksEnd", member.getMasksEnd()),
-                Fields.decode(member.getStatistics()));
+                member.getHasDenoiser());
     }
 
     private static BatchId value(BatchIdField batch) {

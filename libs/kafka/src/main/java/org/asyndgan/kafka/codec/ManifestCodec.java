@@ -1,17 +1,15 @@
 package org.asyndgan.kafka.codec;
 
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.ParticipationField;
 
-record ManifestCodec(SiteId site, RunSettings run) implements Codec<SiteManifest, ManifestMessage> {
+record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage> {
 
     @Override
     public ManifestMessage encode(SiteManifest manifest) {
@@ -23,13 +21,11 @@ record ManifestCodec(SiteId site, RunSettings run) implements Codec<SiteManifest
                 manifest.masks(),
                 CopyCheckField.valueOf(manifest.copyCheck().name()),
                 Fields.encode(manifest.privacy()),
-                Fields.encode(manifest.statistics()));
+                manifest.hasDenoiser());
     }
 
     @Override
     public SiteManifest decode(ManifestMessage message) {
-        ClassStatistics statistics = Fields.decode(message.getStatistics());
-        statistics.requireShape(run.classes(), run.channels());
         return new SiteManifest(
                 site,
                 Fields.name("session", message.getSession()),
@@ -38,13 +34,7 @@ record ManifestCodec(SiteId site, RunSettings run) implements Codec<SiteManifest
                 message.getMasks(),
                 CopyCheckStatus.valueOf(message.getCopyCheck().name()),
                 Fields.decode(message.getPrivacy()),
-                statistics);
-    }
-
-    /** An entry of the statistics has 2 + 3 C floats. Its indices and lengths take less than three more. */
-    @Override
-    public long payloadBytes() {
-        return (long) run.classes() * run.channels() * (5 + 3L * run.channels()) * Float.BYTES;
+                message.getHasDenoiser());
     }
 
     @Override

@@ -51,7 +51,7 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public Topic<SiteManifest> sites(SiteId site) {
-        return of(TopicKind.SITES, Optional.of(site), new ManifestCodec(site, run));
+        return of(TopicKind.SITES, Optional.of(site), new ManifestCodec(site));
     }
 
     public Topic<SharedMask> masks(SiteId site) {

@@ -2,7 +2,6 @@ package org.asyndgan.nn.architecture;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Architecture;
@@ -21,13 +20,8 @@ public interface GeneratorArchitecture extends Architecture {
      *
      * @return by output name; it must not include {@link #IMAGE}
      */
-    default NamedTensors penaltyGradient(Condition condition, NamedTensors outputs) {
+    default NamedTensors penaltyGradient(NamedTensors outputs) {
         return new NamedTensors(Map.of());
-    }
-
-    /** Whether the generator takes a painting, for which the sites are asked for their class statistics. */
-    default boolean paints() {
-        return false;
     }
 
     /** The power of 2 by which height and width must be divisible. */
@@ -42,25 +36,15 @@ public interface GeneratorArchitecture extends Architecture {
      * What one image is generated from.
      *
      * @param mask one-hot, [1, K, H, W]
-     * @param painting [1, C, H, W] in [−1, 1]; C is 0 unless the generator {@link #paints}
-     * @param noise smooth fields of unit variance, [1, {@link #NOISE_FIELDS}, H, W]; none without a painting
-     * @param isMeasured by class and channel, whether it was painted from a site's statistics instead of a prior
+     * @param draft at the size of the mask, [1, C, H, W] in [−1, 1]; C is 0 for a generator that takes no draft
      * @param siteCode the embedding of the site whose style the image should have, [1, E, 1, 1]
      * @param seed the only source of randomness
      */
-    record Condition(
-            FloatTensor mask,
-            FloatTensor painting,
-            FloatTensor noise,
-            BiPredicate<Integer, Integer> isMeasured,
-            FloatTensor siteCode,
-            long seed) {
+    record Condition(FloatTensor mask, FloatTensor draft, FloatTensor siteCode, long seed) {
 
-        public static final int NOISE_FIELDS = 2;
-
-        /** Creates a condition without a painting. */
+        /** Creates a condition without a draft. */
         public Condition(FloatTensor mask, FloatTensor siteCode, long seed) {
-            this(mask, mask.channels(0, 0), mask.channels(0, 0), (k, channel) -> false, siteCode, seed);
+            this(mask, mask.channels(0, 0), siteCode, seed);
         }
     }
 
@@ -73,8 +57,9 @@ public interface GeneratorArchitecture extends Architecture {
      * @param width feature maps of the first convolution
      * @param blocks blocks at the lowest resolution
      * @param dropout rate in [0, 1)
+     * @param enlargement the side of a whole image divided by that of its draft
      */
-    record Options(int classes, int siteCode, int channels, int width, int blocks, double dropout) {
+    record Options(int classes, int siteCode, int channels, int width, int blocks, double dropout, double enlargement) {
 
         public Options {
             if (classes < 1 || siteCode < 0 || channels < 1 || width < 1 || blocks < 1) {

@@ -4,7 +4,7 @@ import java.util.function.Function;
 
 /** The generators that a run can select. */
 public enum GeneratorKind {
-    /** Refines a painting of the mask: {@link Refiner}. */
+    /** Refines a draft of the image: {@link Refiner}. */
     REFINER(Refiner::new),
     /** The paper's {@link ResnetGenerator}, with transposed convolutions. */
     TRANSPOSED(ResnetGenerator::new);
@@ -18,7 +18,8 @@ public enum GeneratorKind {
 
     /** Builds the architecture; {@link GeneratorArchitecture.Options} describes the arguments. */
     public GeneratorArchitecture architecture(
-            int classes, int siteCode, int channels, int width, int blocks, double dropout) {
-        return factory.apply(new GeneratorArchitecture.Options(classes, siteCode, channels, width, blocks, dropout));
+            int classes, int siteCode, int channels, int width, int blocks, double dropout, double enlargement) {
+        return factory.apply(
+                new GeneratorArchitecture.Options(classes, siteCode, channels, width, blocks, dropout, enlargement));
     }
 }

@@ -3,6 +3,8 @@ package org.asyndgan.nn.architecture;
 import static org.asyndgan.nn.layer.Activation.HARD_TANH;
 import static org.asyndgan.nn.layer.Activation.LEAKY_RELU;
 
+import java.util.Arrays;
+import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
@@ -12,16 +14,16 @@ import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.Dropout;
 
 /**
- * The default generator, which adds a residual r to a painting p, as in SimGAN (Shrivastava et al. 2017):
- * ŷ = clip(p + r, −1, 1), all [B, C, H, W]. H and W must be divisible by 4.
+ * The default generator, which adds a residual r to an enlarged draft d, as in SimGAN (Shrivastava et al. 2017):
+ * ŷ = clip(d + r, −1, 1), all [B, C, H, W]. H and W must be divisible by 4.
  *
- * <p>The network sees the painting, the mask and two noise fields, and starts close to r = 0. It has no normalisation,
- * which would remove the painting's brightness and contrast. It is shallow on purpose: with a third level, it replaced
- * the texture of brains by a fixed pattern (docs/experiments.md).
+ * <p>The network sees the draft and two noise fields, and starts close to r = 0. It sees the mask only if the draft is
+ * enlarged more than twice, and so too coarse to hold small structures; otherwise it would draw a rim around organs. It
+ * has no normalisation, which would remove the draft's brightness and contrast.
  */
 public record Refiner(GeneratorArchitecture.Options options) implements GeneratorArchitecture {
 
-    private static final String PAINTING = "painting";
+    private static final String DRAFT = "draft";
     private static final String MASK = "mask";
     private static final String NOISE = "noise";
     private static final String SITE = "site";
@@ -30,19 +32,25 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
     private static final int DETAIL_MAPS = 8;
     private static final int HEAD_MAPS = 16;
 
-    /** A weak penalty on all pixels, which brings back clipped ones: they get no gradient from the sites. */
-    private static final double DECAY = 0.01;
+    /** The number of channels of white noise in the input. */
+    public static final int NOISE_FIELDS = 2;
 
-    @Override
-    public boolean paints() {
-        return true;
-    }
+    private static final double NOISE_DEVIATION = 0.3;
+    private static final double MAX_ENLARGEMENT_WITHOUT_MASK = 2;
+
+    /** The weight of the loss that keeps the image near its draft. */
+    private static final double FIDELITY = 10;
 
     @Override
     public NamedTensors inputs(Condition condition) {
-        NamedTensors inputs = NamedTensors.of(PAINTING, condition.painting())
-                .with(MASK, condition.mask())
-                .with(NOISE, condition.noise());
+        SplittableRandom random = new SplittableRandom(condition.seed());
+        FloatTensor draft = condition.draft();
+        FloatTensor noise = FloatTensor.generate(
+                i -> NOISE_DEVIATION * random.nextGaussian(), 1, NOISE_FIELDS, draft.dim(2), draft.dim(3));
+        NamedTensors inputs = NamedTensors.of(DRAFT, draft).with(NOISE, noise);
+        if (seesMask()) {
+            inputs = inputs.with(MASK, condition.mask());
+        }
         int length = options.siteCode();
         return length == 0 ? inputs : inputs.with(SITE, condition.siteCode().times(1 / Math.sqrt(length)));
     }
@@ -55,11 +63,12 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
     @Override
     public void forward(Graph graph) {
         int width = options.width();
-        Value painting = graph.input(PAINTING, options.channels());
-        // Doubling brings the contrast of a painting closer to that of the other inputs.
-        Value full = painting.plus(painting)
-                .concat(graph.input(MASK, options.classes()))
-                .concat(graph.input(NOISE, Condition.NOISE_FIELDS));
+        Value draft = graph.input(DRAFT, options.channels());
+        // Doubling brings the contrast of a draft closer to that of the other inputs.
+        Value full = draft.plus(draft).concat(graph.input(NOISE, NOISE_FIELDS));
+        if (seesMask()) {
+            full = full.concat(graph.input(MASK, options.classes()).blur(1));
+        }
         if (options.siteCode() > 0) {
             graph.vectorInput(SITE, options.siteCode());
         }
@@ -80,7 +89,7 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         Value residual = x.conv(
                 "head.1", Geometry.reflected(HEAD_MAPS, options.channels(), 3), new Initializer.Normal(0, 0.001));
         graph.output(RESIDUAL, residual);
-        graph.output(IMAGE, residual.plus(painting).activate(HARD_TANH));
+        graph.output(IMAGE, residual.plus(draft).activate(HARD_TANH));
     }
 
     /** Adds a bias that depends on the site. */
@@ -88,36 +97,42 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         return options.siteCode() == 0 ? x : x.plus(graph.inputs().get(SITE).conv(name, x.channels(), 1, 1));
     }
 
+    private boolean seesMask() {
+        return options.enlargement() > MAX_ENLARGEMENT_WITHOUT_MASK;
+    }
+
     /**
-     * Keeps the variety of the paintings from collapsing. With w the mask and r̄_k = Σ w_k r / (Σ w_k + 3), the loss
-     * is Σ_k (r̄_k² + mean w_k r²) + 0.01 mean r², averaged over the channels. The sum covers only the measured classes.
+     * Keeps the image near its draft. The loss is 10 times the mean square of r after averaging it over blocks of two by
+     * two draft pixels, so finer detail is free.
      */
     @Override
-    public NamedTensors penaltyGradient(Condition condition, NamedTensors outputs) {
+    public NamedTensors penaltyGradient(NamedTensors outputs) {
         FloatTensor residual = outputs.get(RESIDUAL);
-        float[] gradient = residual.times(2 * DECAY / residual.size()).toArray();
-        for (int k = 0; k < options.classes(); k++) {
-            FloatTensor weights = condition.mask().channels(k, k + 1);
-            for (int c = 0; c < options.channels(); c++) {
-                if (condition.isMeasured().test(k, c)) {
-                    addClassGradient(weights, residual, c * weights.size(), gradient);
+        int block = (int) Math.max(2, Math.round(2 * options.enlargement()));
+        int height = residual.dim(2);
+        int width = residual.dim(3);
+        float[] gradient = residual.toArray();
+        for (int c = 0; c < residual.dim(1); c++) {
+            for (int top = 0; top < height; top += block) {
+                for (int left = 0; left < width; left += block) {
+                    int first = (c * height + top) * width + left;
+                    replaceByMean(gradient, first, width, Math.min(block, height - top), Math.min(block, width - left));
                 }
             }
         }
-        return NamedTensors.of(RESIDUAL, FloatTensor.adopt(gradient, residual.shape()));
+        return NamedTensors.of(
+                RESIDUAL, FloatTensor.adopt(gradient, residual.shape()).times(2 * FIDELITY / residual.size()));
     }
 
-    private void addClassGradient(FloatTensor weights, FloatTensor residual, int first, float[] gradient) {
-        double area = 3;
-        double sum = 0;
-        for (int p = 0; p < weights.size(); p++) {
-            area += weights.at(p);
-            sum += weights.at(p) * residual.at(first + p);
+    private static void replaceByMean(float[] values, int first, int stride, int rows, int columns) {
+        float sum = 0;
+        for (int row = 0; row < rows; row++) {
+            for (int column = 0; column < columns; column++) {
+                sum += values[first + row * stride + column];
+            }
         }
-        float factor = (float) (2 * sum / (area * area * options.channels()));
-        float perPixel = 2f / residual.size();
-        for (int p = 0; p < weights.size(); p++) {
-            gradient[first + p] += weights.at(p) * (factor + perPixel * residual.at(first + p));
+        for (int row = 0; row < rows; row++) {
+            Arrays.fill(values, first + row * stride, first + row * stride + columns, sum / (rows * columns));
         }
     }
 }

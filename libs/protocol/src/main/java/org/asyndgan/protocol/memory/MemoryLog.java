@@ -259,7 +259,6 @@ public final class MemoryLog {
         @Override
         public void present(SiteManifest manifest) {
             topics.manifests.add(manifest);
-            topics.count((long) Float.BYTES * manifest.statistics().numbers(), 0, 0);
         }
 
         @Override

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FloatTensor;
@@ -27,6 +29,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
 
     private static final String NETWORK = "network";
     private static final String RUN = "run";
+    private static final String DRAFT = "draft.";
     private static final String ORIGIN = "origin";
     private static final String ORIGIN_CHECKSUM = "origin-checksum";
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -42,6 +45,27 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         Map<String, String> metadata = new TreeMap<>(more);
         metadata.putAll(Map.of("format", "pt", NETWORK, network, RUN, run.toJson()));
         return new NetworkFile(StateDictionary.of(parameters), metadata);
+    }
+
+    /** Returns a copy of a refiner's file that also has the weights of its draft network. */
+    public NetworkFile withDraft(Parameters draft) {
+        Map<String, FloatTensor> all = new LinkedHashMap<>(tensors);
+        StateDictionary.of(draft).forEach((name, tensor) -> all.put(DRAFT + name, tensor));
+        return new NetworkFile(all, metadata);
+    }
+
+    /** The tensors of the draft network, under its own names; empty if the file has none. */
+    public Map<String, FloatTensor> draftTensors() {
+        return tensors.keySet().stream()
+                .filter(name -> name.startsWith(DRAFT))
+                .collect(Collectors.toMap(name -> name.substring(DRAFT.length()), tensors::get));
+    }
+
+    /** The tensors of the file's main network. */
+    public Map<String, FloatTensor> tensorsWithoutDraft() {
+        Map<String, FloatTensor> own = new LinkedHashMap<>(tensors);
+        own.keySet().removeIf(name -> name.startsWith(DRAFT));
+        return own;
     }
 
     /** Returns a copy that records the provenance of its tensors. */

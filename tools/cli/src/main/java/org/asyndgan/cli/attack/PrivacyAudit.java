@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorInput;
-import org.asyndgan.generator.algorithm.image.Painter;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.LineChart;
@@ -42,19 +42,19 @@ public record PrivacyAudit(
      *
      * @param site a site with at least 4 training cases and 2 held-out ones
      * @param generator the generator, with the weights that generated the synthetic data set
-     * @param painter the generator's painter for this site
+     * @param style the generator's style of this site
      * @param images number of training images to reconstruct; 0 for none
      * @param loader loads the site's images for a run that an attacker opens
      * @param progress receives the name of each reconstruction attack before it starts
      */
     public static PrivacyAudit of(
             AuditedSite site,
-            Network generator,
-            Painter painter,
+            CaseRenderer generator,
+            Style style,
             int images,
             Function<RunSettings, SiteDataset> loader,
             Consumer<String> progress) {
-        SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator, painter);
+        SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator, style);
         CuriousGenerator curious = new CuriousGenerator(site);
         List<Attack> membership = new ArrayList<>(List.of(synthetic.byDistance()));
         synthetic.byDensity().ifPresent(membership::add);

@@ -7,14 +7,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.generator.algorithm.image.GeneratorInput;
-import org.asyndgan.generator.algorithm.image.Painter;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
-import org.asyndgan.nn.architecture.GeneratorArchitecture;
-import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 
 /** Membership attacks on the final generator's images, measured on {@link RandomFeatures}. */
@@ -25,16 +24,16 @@ final class SyntheticDatasetAttack {
     private static final int MIN_REFERENCE = 4;
 
     private final AuditedSite site;
-    private final Network generator;
-    private final Painter painter;
+    private final CaseRenderer generator;
+    private final Style style;
     private final RandomFeatures features;
     private final SplittableRandom noise = new SplittableRandom(1);
 
-    SyntheticDatasetAttack(AuditedSite site, Network generator, Painter painter) {
+    SyntheticDatasetAttack(AuditedSite site, CaseRenderer generator, Style style) {
         RunSettings run = site.run();
         this.site = site;
         this.generator = generator;
-        this.painter = painter;
+        this.style = style;
         this.features = new RandomFeatures(run.channels(), run.classes());
     }
 
@@ -49,7 +48,7 @@ final class SyntheticDatasetAttack {
                 .map(this::of)
                 .toList();
         boolean varies =
-                site.run().generatorNetwork().paints() || site.run().generator().dropout() > 0;
+                generator.draft().isPresent() || generator.run().generator().dropout() > 0;
         int count = varies ? IMAGES_PER_MASK : 1;
         return Attack.of("synthetic data", members, site.heldOut(), sample -> {
             // Skip the first distance, which is the candidate's distance to itself.
@@ -96,11 +95,10 @@ final class SyntheticDatasetAttack {
 
     /** Returns the generator's image for a mask, [C, H, W]. */
     FloatTensor generate(LabelMap mask) {
-        long seed = noise.nextLong();
-        NamedTensors inputs = GeneratorInput.of(
-                        site.run(), List.of(mask), site.masks().site(), painter, seed)
-                .tensors();
-        return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
+        return generator
+                .render(CaseMask.of(mask), style, new Seed(noise.nextLong()))
+                .get(0)
+                .image();
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {

@@ -3,13 +3,14 @@ package org.asyndgan.cli.plan;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
-import org.asyndgan.generator.algorithm.image.Painter;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Threads;
@@ -17,7 +18,6 @@ import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
 
 /**
  * The single-threaded computation times in seconds per pixel, measured over a few steps of the run's networks.
@@ -52,13 +52,13 @@ public record StepTimes(double generation, double generator, double discriminato
             int side = Math.max(SIDE, Math.max(run.sizeMultiple(), architecture.minSize()));
             LabelMap mask = stripes(run.classes(), side);
             long[] seeds = new long[BATCH];
-            Supplier<NamedTensors> inputs = () -> GeneratorInput.of(
-                            run,
-                            Collections.nCopies(BATCH, mask),
-                            new SiteId("site"),
-                            Painter.neutral(run.channels()),
-                            seeds)
-                    .tensors();
+            var condition = new Condition(
+                    FloatTensor.stack(List.of(mask.oneHot())),
+                    images(1, run.channels(), side),
+                    FloatTensor.zeros(1, run.generator().siteCode(), 1, 1),
+                    0);
+            Supplier<NamedTensors> inputs =
+                    new GeneratorInput(run.generatorNetwork(), Collections.nCopies(BATCH, condition))::tensors;
             NamedTensors both = architecture
                     .inputs()
                     .of(

@@ -46,8 +46,7 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
 
     private static final String REAL_MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";
-    private static final String UNBOUND = ", so there is no bound on what they may reveal about real images."
-            + " The images also reproduce any class statistics that the sites published.";
+    private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
     private static final String BODY = " The same holds for the patients' body outlines, where sites shared them."
             + " They are not labelled here, but the images show them.";
 

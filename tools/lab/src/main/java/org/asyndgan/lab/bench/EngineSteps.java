@@ -55,13 +55,10 @@ public class EngineSteps {
     private static Runnable refiner(Size size) {
         int code = RunSettings.DEFAULT.generator().siteCode();
         GeneratorArchitecture architecture =
-                GeneratorKind.REFINER.architecture(CLASSES, code, size.channels(), size.width(), size.depth(), 0);
+                GeneratorKind.REFINER.architecture(CLASSES, code, size.channels(), size.width(), size.depth(), 0, 4);
         var condition = new GeneratorArchitecture.Condition(
                 masks(size).rows(0, 1),
                 randomTensor(1, size, size.channels()).rows(0, 1),
-                randomTensor(3, size, GeneratorArchitecture.Condition.NOISE_FIELDS)
-                        .rows(0, 1),
-                (k, channel) -> true,
                 FloatTensor.generate(i -> 1, 1, code, 1, 1),
                 1);
         NamedTensors inputs =
@@ -78,7 +75,7 @@ public class EngineSteps {
 
     private static Runnable resnet(Size size) {
         GeneratorArchitecture architecture = GeneratorKind.TRANSPOSED.architecture(
-                size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
+                size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5, 1);
         FloatTensor masks = randomTensor(1, size, size.channels());
         FloatTensor noSiteCode = FloatTensor.zeros(1, 0, 1, 1);
         List<NamedTensors> rows = IntStream.range(0, size.batch())

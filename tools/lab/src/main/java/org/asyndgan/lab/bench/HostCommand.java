@@ -20,15 +20,11 @@ import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
-import org.asyndgan.generator.algorithm.image.GeneratorInput;
-import org.asyndgan.generator.algorithm.image.Painter;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.protocol.BatchId;
@@ -108,7 +104,6 @@ final class HostCommand implements Runnable {
                         site::answer);
             }
         }
-        measure("generator: painting", batches, batch -> paint(masks, batch));
     }
 
     /** Returns images that have the class means of the real ones. */
@@ -119,13 +114,6 @@ final class HostCommand implements Runnable {
         FloatTensor images = FloatTensor.stack(
                 uses.stream().map(use -> masks.sample(use).classMeans()).toList());
         return new SyntheticBatch(new BatchId(masks.site(), step), GeneratorVersion.INITIAL, uses, images);
-    }
-
-    private static NamedTensors paint(SharedMasks masks, SyntheticBatch batch) {
-        List<LabelMap> labels = batch.masks().stream().map(masks::labels).toList();
-        long[] seeds = new SplittableRandom(1).longs(batch.size()).toArray();
-        return GeneratorInput.of(RUN, labels, masks.site(), Painter.neutral(RUN.channels()), seeds)
-                .tensors();
     }
 
     private static void measure(String name, List<SyntheticBatch> batches, Consumer<SyntheticBatch> step) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.asyndgan.lab.bench.Setting.Size;
-import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.Refiner;
 import org.asyndgan.protocol.RunSettings;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Adam;
@@ -56,16 +56,16 @@ public class LibtorchSteps {
 
     private static Runnable refiner(Size size) {
         Net net = new Net();
-        Tensor painting = randomTensor(size, size.channels());
-        Tensor maskAndNoise = randomTensor(size, CLASSES + GeneratorArchitecture.Condition.NOISE_FIELDS);
+        Tensor draft = randomTensor(size, size.channels());
+        Tensor maskAndNoise = randomTensor(size, CLASSES + Refiner.NOISE_FIELDS);
         Tensor site = torch.ones(size.batch(), RunSettings.DEFAULT.generator().siteCode(), 1, 1);
         return trainOn(
-                net, () -> refine(net, painting, maskAndNoise, site, size), randomTensor(size, size.channels()), 0.5);
+                net, () -> refine(net, draft, maskAndNoise, site, size), randomTensor(size, size.channels()), 0.5);
     }
 
-    private static Tensor refine(Net net, Tensor painting, Tensor maskAndNoise, Tensor site, Size size) {
+    private static Tensor refine(Net net, Tensor draft, Tensor maskAndNoise, Tensor site, Size size) {
         int width = size.width();
-        Tensor full = torch.cat(new TensorVector(painting.add(painting), maskAndNoise), 1);
+        Tensor full = torch.cat(new TensorVector(draft.add(draft), maskAndNoise), 1);
         Tensor half = leaky(net.conv(full, width, 4, 2, 1).add_(net.conv(site, width, 1, 1, 0)));
         Tensor x = leaky(net.conv(half, width, 3, 2, 1));
         for (int block = 0; block < size.depth(); block++) {
@@ -74,7 +74,7 @@ public class LibtorchSteps {
         x = doubled(net.conv(doubled(x).add_(half), 8, 3, 1, 1).mul_(new Scalar(0.3)));
         x = leaky(net.conv(torch.cat(new TensorVector(full, x), 1), 16, 1, 1, 0).add_(net.conv(site, 16, 1, 1, 0)));
         return torch.hardtanh(
-                net.conv(reflected(x, 1), size.channels(), 3, 1, 0).add_(painting));
+                net.conv(reflected(x, 1), size.channels(), 3, 1, 0).add_(draft));
     }
 
     private static Tensor doubled(Tensor x) {

@@ -202,7 +202,7 @@ public final class Experiment {
                 Html.grid(List.of(LineChart.figure("Training loss", "step", List.copyOf(losses.values())))),
                 section(TrainingSet.ASYNDGAN),
                 section(TrainingSet.POOLED_GAN),
-                section(TrainingSet.PAINTED),
+                section(TrainingSet.DRAFT),
                 Html.heading("Settings"),
                 new TextTable(List.of("setting", "value"), described).html());
         folder.writeText("table.csv", table.csv());
@@ -227,7 +227,7 @@ public final class Experiment {
             });
         }
         String note = Html.note("The kernel distance to the real samples uses fixed random filters; lower is better.");
-        String title = gan.equals(TrainingSet.PAINTED) ? "Painted masks" : "GAN " + gan.name();
+        String title = gan.equals(TrainingSet.DRAFT) ? "Drafts without the refiner" : "GAN " + gan.name();
         return pictures.isEmpty() ? "" : Html.heading(title) + Html.pictures(pictures) + note + Html.grid(charts);
     }
 }

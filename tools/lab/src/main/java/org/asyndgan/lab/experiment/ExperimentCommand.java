@@ -66,9 +66,10 @@ public final class ExperimentCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), painted (no GAN),"
-                    + " syn-all (one GAN with one style for the pooled images),"
-                    + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
+            description =
+                    "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), draft (no refiner),"
+                            + " syn-all (one GAN with one style for the pooled images),"
+                            + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(

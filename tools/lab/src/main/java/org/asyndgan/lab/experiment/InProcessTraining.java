@@ -34,6 +34,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final Network generator;
     private final List<LocalSite> sites;
     private final Map<SiteId, CopyCheck> copyChecks;
+    private final CentralGenerator central;
     private final InProcessRun loops;
     private final List<Double> generatorLosses = new ArrayList<>();
     private final List<Double> discriminatorLosses = new ArrayList<>();
@@ -57,7 +58,8 @@ public final class InProcessTraining implements AutoCloseable {
         this.copyChecks = copyChecks;
         List<SiteDiscriminator> discriminators =
                 sites.stream().map(LocalSite::discriminator).toList();
-        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new Recorder());
+        this.central = CentralGenerator.of(run, generator);
+        this.loops = new InProcessRun(central, discriminators, copyChecks, new Recorder());
     }
 
     public void runTo(long step) {
@@ -107,6 +109,7 @@ public final class InProcessTraining implements AutoCloseable {
 
     @Override
     public void close() {
+        central.close();
         generator.close();
         sites.forEach(LocalSite::close);
     }
@@ -114,7 +117,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final class Recorder implements GeneratorObserver {
 
         @Override
-        public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator central) {
+        public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator state) {
             reports.values().stream()
                     .mapToDouble(SiteReport::adversarialLoss)
                     .average()

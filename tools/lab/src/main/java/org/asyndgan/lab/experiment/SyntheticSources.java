@@ -33,7 +33,7 @@ import org.asyndgan.segmentation.evaluation.Picture;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
-/** Trains the GANs, or paints the masks, of one seed and fold. Finished data sets are cached in the folder. */
+/** Trains the GANs of one seed and fold. Finished data sets are cached in the folder. */
 final class SyntheticSources {
 
     private static final int PICTURES = 6;
@@ -56,26 +56,15 @@ final class SyntheticSources {
     /** Returns the samples of a {@linkplain TrainingSet#synthetic source}; {@code trial} names the seed and fold. */
     List<TrainingSample> synthetic(TrainingSet source, String trial, ExperimentObserver observer) {
         String file = "pairs/" + source.name() + "-seed" + run.seed() + ".json";
-        StoredCase[] stored = folder.computeIfAbsent(
-                file,
-                StoredCase[].class,
-                () -> source.equals(TrainingSet.PAINTED) ? paint(trial, observer) : trainGan(source, trial, observer));
+        StoredCase[] stored = folder.computeIfAbsent(file, StoredCase[].class, () -> trainGan(source, trial, observer));
         return new LazyList<>(stored.length, i -> stored[i].decode(run));
-    }
-
-    private StoredCase[] paint(String trial, ExperimentObserver observer) {
-        observer.stage(trial + ": painting masks");
-        // A site with differential privacy withholds its body masks from the GAN, so the painter has none either.
-        List<SiteDataset> sites = settings.siteFolders().stream()
-                .map(this::load)
-                .map(site -> settings.epsilon().isPresent() ? site.withoutBody() : site)
-                .toList();
-        return store(TrainingSet.PAINTED, PaintedDataset.of(run, sites), List.of(), Map.of(), observer);
     }
 
     private StoredCase[] trainGan(TrainingSet gan, String trial, ExperimentObserver observer) {
         observer.stage(trial + ": GAN " + gan.name());
-        try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
+        try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN)
+                ? pooledGan()
+                : asyndgan(gan.equals(TrainingSet.DRAFT) ? withoutRefiner() : run)) {
             List<TrainingSample> samples = training.finish(observer);
             training.copyCheckResults().forEach(observer::note);
             return store(gan, samples, training.losses(), training.exchanged(), observer);
@@ -117,7 +106,12 @@ final class SyntheticSources {
         return new InProcessTraining(pooled, List.of(SiteDataset.pooled("all", sites)));
     }
 
-    private InProcessTraining asyndgan() {
+    /** The same draft, followed by the one step that a run needs, after which the refiner still changes almost nothing. */
+    private RunSettings withoutRefiner() {
+        return run.with(Map.of("draft.steps", run.draftSteps(), "steps", run.draftSteps() + 1));
+    }
+
+    private InProcessTraining asyndgan(RunSettings trained) {
         List<SiteDataset> images =
                 settings.siteFolders().stream().map(this::load).toList();
         List<LocalSite> sites = images.stream().map(this::open).toList();
@@ -128,7 +122,7 @@ final class SyntheticSources {
             CopyCheck.of(mode, run, masks, images.get(i).patients())
                     .ifPresent(check -> copyChecks.put(masks.site(), check));
         }
-        return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
+        return new InProcessTraining(trained, CentralGenerator.network(trained), sites, copyChecks);
     }
 
     private LocalSite open(SiteDataset images) {
@@ -146,7 +140,7 @@ final class SyntheticSources {
     }
 
     /**
-     * The result of one GAN or the painter, with {@linkplain Picture pictures} of some masks and images.
+     * The result of one GAN, with {@linkplain Picture pictures} of some masks and images.
      *
      * @param distance the kernel distance to the real training samples, computed on {@link RandomFeatures}
      */

@@ -1,0 +1,414 @@
+package org.asyndgan.generator.algorithm.draft;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.image.DraftStyle;
+import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.diffusion.DenoiserTrainer;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoisyBatch;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.NoiseLevel;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+
+/**
+ * Trains the draft network on the answers of the sites' denoisers, as a deterministic state machine.
+ *
+ * <p>A draft batch holds noisy synthetic images x. Site j answers with D_j(x), its frozen denoiser's estimate of the
+ * clean images. By Tweedie's formula, D_j(x) − x is the gradient of the site's log density at x, scaled by the noise's
+ * covariance. An answer has two uses: it moves its images one round towards the site's distribution, and it is a
+ * target for the draft network, which minimises the weighted squared difference to D_j(x) in site j's style.
+ *
+ * <p>An answer does not depend on the draft network's weights, so it never goes stale. Each site has its own part of the
+ * buffer, so the network keeps the style of a site that is away. Not thread-safe.
+ */
+public final class DraftTraining {
+
+    /** The prefix of this class's tensors in a snapshot. */
+    private static final String PREFIX = "draft.";
+
+    private static final int BUFFER = 1024;
+    private static final int MIN_BUFFER_PER_SITE = 64;
+
+    /** Training steps per answered batch. Two halve the sites' work and the traffic, at the same Dice as one. */
+    private static final int UPDATES_PER_ANSWER = 2;
+
+    /** An answer is clipped to this many σ around its image, which bounds a hostile site's loss at low noise levels. */
+    private static final float MAX_DEVIATIONS = 6;
+
+    private static final float[] SIGMAS = Diffusion.levels(NoiseLevel.ROUNDS);
+
+    private final RunSettings run;
+    private final MaskLibrary masks;
+    private final Seed seed;
+    private final int batchSize;
+    private final DenoisingNetwork network;
+    private final DenoiserTrainer trainer;
+    private final Map<SiteId, SiteAnswers> sites = new TreeMap<>();
+
+    /** The sites in the order of their first batch, which gives each its row of the site embedding. */
+    private final List<SiteId> order = new ArrayList<>();
+
+    private OptionalDouble loss = OptionalDouble.empty();
+
+    /** Starts from the network's current weights. The caller closes the network. */
+    public DraftTraining(RunSettings run, MaskLibrary masks, DenoisingNetwork network) {
+        this.run = run;
+        this.masks = masks;
+        this.seed = new Seed(run.seed()).at("draft");
+        this.batchSize = run.draftBatchShape()[0];
+        this.network = network;
+        this.trainer = new DenoiserTrainer(network, DenoiserTrainer.CENTRE_MUON_RATE);
+    }
+
+    /** Assigns sampling chains to a new batch. */
+    public void open(BatchId batch) {
+        SiteId site = batch.site();
+        if (!sites.containsKey(site)) {
+            order.add(site);
+            sites.put(site, new SiteAnswers(IntensitySums.empty(run.classes(), run.channels())));
+        }
+        SplittableRandom random = random("open", batch);
+        DraftStyle style = style(site, Set.of(site));
+        sites.get(site).openBatch(batch.sequence(), batchSize, random, () -> newChain(site, style, random));
+    }
+
+    private SplittableRandom random(String purpose, BatchId batch) {
+        return seed.at(purpose).at(batch.site().slug()).at(batch.sequence()).random();
+    }
+
+    /** Starts from the class means plus the strongest noise. A mask without a label is half as likely as others. */
+    private NoisySample newChain(SiteId site, DraftStyle style, SplittableRandom random) {
+        MaskUse use;
+        LabelMap labels;
+        do {
+            use = masks.random(site, random);
+            labels = labelsOf(site, use);
+        } while (!hasLabel(labels) && random.nextBoolean());
+        FloatTensor means = style.classMeans().paint(FloatTensor.stack(List.of(labels.oneHot())));
+        FloatTensor noisy = means.plus(SIGMAS[0], Diffusion.noise(random, means.shape()));
+        return chain(use, labels, new NoiseLevel(0), noisy.row(0), means.row(0));
+    }
+
+    private LabelMap labelsOf(SiteId site, MaskUse use) {
+        return run.draftGrid().of(masks.labels(site, List.of(use)).get(0));
+    }
+
+    private boolean hasLabel(LabelMap labels) {
+        return Arrays.stream(labels.histogram())
+                        .skip(run.classLayout().firstLabelled())
+                        .sum()
+                > 0;
+    }
+
+    /** Rounds the image as its message will, so that the centre learns from exactly what the site saw. */
+    private static NoisySample chain(
+            MaskUse use, LabelMap labels, NoiseLevel level, FloatTensor image, FloatTensor previous) {
+        FloatTensor rounded = EightBit.rounded(image.times(1 / level.range())).times(level.range());
+        return new NoisySample(use, labels, level, rounded, previous);
+    }
+
+    /** Returns the message of an open batch. */
+    public SyntheticBatch batch(BatchId id, GeneratorVersion version) {
+        List<NoisySample> chains = sites.get(id.site()).open.get(id.sequence());
+        return new SyntheticBatch(
+                id,
+                version,
+                chains.stream().map(NoisySample::use).toList(),
+                NoisySample.stack(
+                        chains, chain -> chain.image().times(1 / chain.level().range())),
+                chains.stream().map(NoisySample::level).toList());
+    }
+
+    /** Closes a batch that got no usable answer. Its chains will be sent again. */
+    public void drop(BatchId batch) {
+        SiteAnswers site = sites.get(batch.site());
+        site.idle.addAll(site.open.remove(batch.sequence()));
+    }
+
+    /**
+     * Buffers the answer to an open batch, advances its chains, and trains the network.
+     *
+     * @param answer [B, C, H, W] in [-1, 1], or NaN where the site knows nothing
+     * @param shares π_j of the sites whose answers may be used, including the batch's
+     * @param progress the fraction of the draft's steps that are done
+     * @throws CodedException ADG-303 if the training has diverged
+     */
+    public void fold(BatchId batch, FloatTensor answer, Map<SiteId, Double> shares, double progress) {
+        SiteAnswers site = sites.get(batch.site());
+        List<NoisySample> chains = site.open.remove(batch.sequence());
+        List<NoisySample> answered = IntStream.range(0, chains.size())
+                .mapToObj(row -> chains.get(row).withDenoised(bounded(answer.row(row), chains.get(row))))
+                .toList();
+        site.remember(answered, (int) Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
+        SplittableRandom random = random("fold", batch);
+        site.idle.addAll(advance(chains, answered, style(batch.site(), shares.keySet()), random));
+        for (int i = 0; i < UPDATES_PER_ANSWER; i++) {
+            update(shares.keySet(), progress, random);
+        }
+    }
+
+    private static FloatTensor bounded(FloatTensor answer, NoisySample chain) {
+        float limit = MAX_DEVIATIONS * chain.level().sigma();
+        FloatTensor image = chain.image();
+        return FloatTensor.generate(
+                i -> Math.max(image.at(i) - limit, Math.min(image.at(i) + limit, answer.at(i))), answer.shape());
+    }
+
+    /** Returns the chains at their next noise level, without those that are finished. */
+    private List<NoisySample> advance(
+            List<NoisySample> chains, List<NoisySample> answered, DraftStyle style, SplittableRandom random) {
+        FloatTensor images = NoisySample.stack(chains, NoisySample::image);
+        FloatTensor denoised = completed(answered, style);
+        int[] rounds = chains.stream().mapToInt(chain -> chain.level().round()).toArray();
+        FloatTensor next = Diffusion.advance(
+                images,
+                denoised,
+                NoisySample.stack(chains, NoisySample::denoised),
+                SIGMAS,
+                rounds,
+                Diffusion.noise(random, images.shape()));
+        return IntStream.range(0, chains.size())
+                .filter(row -> rounds[row] + 1 < NoiseLevel.ROUNDS)
+                .mapToObj(row -> chain(
+                        chains.get(row).use(),
+                        chains.get(row).labels(),
+                        new NoiseLevel(rounds[row] + 1),
+                        next.row(row),
+                        denoised.row(row)))
+                .toList();
+    }
+
+    /** Fills in what the site does not know from the draft network, which has learnt it from other sites. */
+    private FloatTensor completed(List<NoisySample> answered, DraftStyle style) {
+        FloatTensor answers = NoisySample.stack(answered, NoisySample::denoised);
+        if (answers.isFinite()) {
+            return answers;
+        }
+        List<DraftStyle> styles = answered.stream().map(sample -> style).toList();
+        FloatTensor own = Diffusion.clip(network.denoise(inputOf(answered, styles)));
+        return FloatTensor.generate(i -> Float.isNaN(answers.at(i)) ? own.at(i) : answers.at(i), answers.shape());
+    }
+
+    private static NoisyBatch inputOf(List<NoisySample> samples, List<DraftStyle> styles) {
+        FloatTensor masks = NoisySample.stack(samples, sample -> sample.labels().oneHot());
+        List<FloatTensor> means = new ArrayList<>();
+        List<FloatTensor> fixed = new ArrayList<>();
+        float[] sigmas = new float[samples.size()];
+        for (int row = 0; row < sigmas.length; row++) {
+            FloatTensor mask = masks.rows(row, row + 1);
+            means.add(styles.get(row).classMeans().paint(mask));
+            fixed.add(styles.get(row).classMeans().fixed(mask));
+            sigmas[row] = samples.get(row).level().sigma();
+        }
+        return new NoisyBatch(
+                NoisySample.stack(samples, NoisySample::image),
+                sigmas,
+                masks,
+                styles.stream().mapToInt(DraftStyle::index).toArray(),
+                FloatTensor.concatRows(means),
+                FloatTensor.concatRows(fixed));
+    }
+
+    /** Takes one training step on answers that are sampled uniformly from the buffers of these sites. */
+    private void update(Set<SiteId> usable, double progress, SplittableRandom random) {
+        List<SiteId> owners = new ArrayList<>();
+        List<NoisySample> buffered = new ArrayList<>();
+        sites.forEach((site, own) -> {
+            if (usable.contains(site)) {
+                own.buffer.forEach(sample -> owners.add(site));
+                buffered.addAll(own.buffer);
+            }
+        });
+        int[] chosen = random.ints(batchSize, 0, buffered.size()).toArray();
+        List<NoisySample> samples = IntStream.of(chosen).mapToObj(buffered::get).toList();
+        NoisyBatch batch = inputOf(
+                samples,
+                IntStream.of(chosen).mapToObj(i -> style(owners.get(i), usable)).toList());
+        long[] classCounts = pooled(usable).classCounts();
+        if (Arrays.stream(classCounts).sum() > 0) {
+            accumulate(batch, NoisySample.stack(samples, NoisySample::denoised), Diffusion.classWeights(classCounts));
+        }
+        if (!Double.isFinite(trainer.step(progress))) {
+            throw new CodedException(
+                    ErrorCode.GENERATOR_DIVERGED,
+                    "The draft network's gradient is not finite at its update " + trainer.steps()
+                            + ", so the step was not written. Start a new run with another --seed.");
+        }
+    }
+
+    private void accumulate(NoisyBatch batch, FloatTensor answers, float[] classWeights) {
+        FloatTensor ofPixels = Diffusion.pixelWeights(batch.masks(), classWeights);
+        int plane = answers.dim(2) * answers.dim(3);
+        float[] targets = answers.toArray();
+        float[] weights = new float[targets.length];
+        for (int map = 0; map < targets.length / plane; map++) {
+            ofPixels.copyTo(map / run.channels() * plane, weights, map * plane, plane);
+        }
+        for (int i = 0; i < targets.length; i++) {
+            if (Float.isNaN(targets[i])) {
+                targets[i] = 0;
+                weights[i] = 0;
+            }
+        }
+        loss = OptionalDouble.of(network.accumulateGradients(
+                batch, FloatTensor.adopt(targets, answers.shape()), FloatTensor.adopt(weights, answers.shape())));
+    }
+
+    private IntensitySums pooled(Collection<SiteId> among) {
+        return sites.keySet().stream()
+                .filter(among::contains)
+                .map(site -> sites.get(site).sums)
+                .reduce(IntensitySums.empty(run.classes(), run.channels()), IntensitySums::plus);
+    }
+
+    /**
+     * Returns the style of a site that has had a batch. A class or channel for which it has never answered gets the mean
+     * of the {@code usable} sites.
+     */
+    public DraftStyle style(SiteId site, Set<SiteId> usable) {
+        IntensitySums own = sites.get(site).sums;
+        IntensitySums all = pooled(usable);
+        List<Float> means = IntStream.range(0, own.sums().length)
+                .mapToObj(i -> (float) own.mean(i, all.mean(i, 0)))
+                .toList();
+        boolean hasBodies = masks.hasBodies(site);
+        return new DraftStyle(
+                order.indexOf(site) % DraftStyle.COUNT,
+                run.channels(),
+                means,
+                hasBodies,
+                hasBodies && own.isBackgroundBlack());
+    }
+
+    /** The sites that have had a batch. */
+    public List<SiteId> sites() {
+        return List.copyOf(order);
+    }
+
+    /** Frees the chains and the buffer after the last step. */
+    public void finish() {
+        sites.values().forEach(SiteAnswers::clear);
+    }
+
+    /** The moving average of the weights, with which drafts are sampled. */
+    public float[] averagedWeights() {
+        return trainer.averagedWeights();
+    }
+
+    /** The loss of the latest update in this process. */
+    public OptionalDouble loss() {
+        return loss;
+    }
+
+    public long checksum() {
+        return network.parameters().checksum();
+    }
+
+    /** Reads the averaged weights from the tensors of a {@link #snapshot}. */
+    public static float[] averagedWeightsIn(Snapshot<?> snapshot) {
+        return snapshot.tensor(PREFIX + Snapshot.AVERAGE);
+    }
+
+    /** Returns the complete state. Its tensors' names do not clash with those of the adversarial training. */
+    public Snapshot<State> snapshot() {
+        Map<String, Supplier<float[]>> tensors = new TreeMap<>();
+        trainer.state().forEach((name, values) -> tensors.put(PREFIX + name, () -> values));
+        List<SiteSummary> summaries = new ArrayList<>();
+        for (SiteId site : order) {
+            SiteAnswers own = sites.get(site);
+            List<NoisySample> samples = new ArrayList<>(own.idle);
+            own.open.values().forEach(samples::addAll);
+            samples.addAll(own.buffer);
+            if (!samples.isEmpty()) {
+                tensors.put(PREFIX + "images." + site, () -> NoisySample.stack(samples, NoisySample::image)
+                        .toArray());
+                tensors.put(PREFIX + "denoised." + site, () -> NoisySample.stack(samples, NoisySample::denoised)
+                        .toArray());
+            }
+            summaries.add(new SiteSummary(
+                    site,
+                    own.sums,
+                    own.idle.size(),
+                    List.copyOf(own.open.keySet()),
+                    samples.stream().map(NoisySample::use).toList(),
+                    samples.stream().map(NoisySample::level).toList()));
+        }
+        return new Snapshot<>(new State(trainer.steps(), summaries), tensors);
+    }
+
+    /** Restores a {@link #snapshot}. The library must already hold the sites' masks. */
+    public void restore(State state, Function<String, float[]> tensors) {
+        trainer.restore(state.updates(), name -> tensors.apply(PREFIX + name));
+        order.clear();
+        sites.clear();
+        for (SiteSummary summary : state.sites()) {
+            List<NoisySample> samples = samplesOf(summary, tensors);
+            SiteAnswers own = new SiteAnswers(summary.sums());
+            own.idle.addAll(samples.subList(0, summary.idle()));
+            int next = summary.idle();
+            for (long sequence : summary.open()) {
+                own.open.put(sequence, List.copyOf(samples.subList(next, next + batchSize)));
+                next += batchSize;
+            }
+            own.buffer.addAll(samples.subList(next, samples.size()));
+            order.add(summary.site());
+            sites.put(summary.site(), own);
+        }
+    }
+
+    private List<NoisySample> samplesOf(SiteSummary summary, Function<String, float[]> tensors) {
+        if (summary.uses().isEmpty()) {
+            return List.of();
+        }
+        int[] shape = {summary.uses().size(), run.channels(), run.draftSize(), run.draftSize()};
+        FloatTensor images = FloatTensor.adopt(tensors.apply(PREFIX + "images." + summary.site()), shape);
+        FloatTensor denoised = FloatTensor.adopt(tensors.apply(PREFIX + "denoised." + summary.site()), shape);
+        return IntStream.range(0, shape[0])
+                .mapToObj(i -> new NoisySample(
+                        summary.uses().get(i),
+                        labelsOf(summary.site(), summary.uses().get(i)),
+                        summary.levels().get(i),
+                        images.row(i),
+                        denoised.row(i)))
+                .toList();
+    }
+
+    /**
+     * The JSON part of a snapshot.
+     *
+     * @param sites in the order of their first batch
+     */
+    public record State(long updates, List<SiteSummary> sites) {}
+
+    /**
+     * One site's part of a snapshot. Its samples are the idle chains, those of the open batches, and the buffer.
+     *
+     * @param idle the number of idle chains
+     * @param open the sequence numbers of the open batches
+     */
+    public record SiteSummary(
+            SiteId site, IntensitySums sums, int idle, List<Long> open, List<MaskUse> uses, List<NoiseLevel> levels) {}
+}

@@ -1,0 +1,276 @@
+package org.asyndgan.generator.algorithm.folding;
+
+import static org.asyndgan.nn.architecture.GeneratorArchitecture.IMAGE;
+import static org.asyndgan.runtime.checkpoint.Snapshot.AVERAGE;
+import static org.asyndgan.runtime.checkpoint.Snapshot.WEIGHTS;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.generator.algorithm.image.GeneratorInput;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
+import org.asyndgan.nn.backend.StoredVector;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.nn.network.Parameters;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.FoldRecord.Fold;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+
+/**
+ * Trains a network G on the gradients of the sites' discriminators. This is the AsynDGAN paper's method.
+ *
+ * <p>G generates an image ŷ = G(x) from a segmentation mask x, and from its draft if the run has one. Site j has a loss
+ * L_j that measures how much ŷ differs from its real images, and sends the per-pixel gradient ∂L_j/∂ŷ. G minimises Σ_j
+ * π_j E[L_j(G(x))] (docs/paper-map.md) by backpropagating these gradients to its weights and taking an optimiser step.
+ *
+ * <p>A gradient is valid only for the forward pass that generated its image. G therefore keeps the weights of all open
+ * batches, backpropagates through those, and applies the sum to the current weights (delayed gradient descent). Not
+ * thread-safe.
+ */
+final class AdversarialTraining {
+
+    private final RunSettings run;
+    private final Network network;
+    private final Optimizer optimizer;
+    private final Function<BatchId, List<Row>> rowsOf;
+    private final ActivationCache passes;
+    private final WeightVersions versions = new WeightVersions();
+
+    /** What a backward pass needs besides the activations, for each open batch whose forward pass may be cached. */
+    private final Map<BatchId, Generated> generated = new HashMap<>();
+
+    private StoredVector average;
+
+    /**
+     * Starts from the network's current weights.
+     *
+     * @param run the settings that describe the network
+     * @param rowsOf derives a batch's inputs from its id alone, so that a pass can be recomputed at any time
+     */
+    AdversarialTraining(RunSettings run, Network network, Optimizer optimizer, Function<BatchId, List<Row>> rowsOf) {
+        this.run = run;
+        this.network = network;
+        this.optimizer = optimizer;
+        this.rowsOf = rowsOf;
+        // A sync step normally folds the most recently generated batches, so no earlier pass is needed.
+        this.passes = new ActivationCache(network, run.mode() == FoldMode.ASYNC);
+        versions.add(0, network.parameters().stored());
+        average = network.parameters().stored();
+    }
+
+    /** Makes the current weights those of this step, at which the training begins. */
+    void beginAt(long step) {
+        network.parameters().assign(versions.current());
+        versions.add(step, network.parameters().stored());
+    }
+
+    /** Takes one optimiser step on the gradients of a record; {@code state} is that before the record. */
+    void descend(FoldStep step, RunState state) {
+        SortedMap<Long, List<Fold>> byVersion = step.record().folds().stream()
+                .collect(Collectors.groupingBy(Fold::generatedAt, TreeMap::new, Collectors.toList()));
+        network.parameters().zeroGradients();
+        byVersion.values().forEach(folds -> inPasses(folds).forEach(pass -> backpropagate(pass, step)));
+        network.parameters().assign(versions.current());
+        optimizer.step(state.learningRate(run));
+        long made = step.record().made().step();
+        versions.add(made, network.parameters().stored());
+        requireFinite(made);
+        average.updateAverage(versions.current(), run.generator().averaging());
+    }
+
+    /** Reuses the cached forward pass if there is one. Recomputing it gives bit-identical results. */
+    private void backpropagate(List<Fold> pass, FoldStep step) {
+        List<BatchId> batches = pass.stream().map(Fold::batch).toList();
+        long generatedAt = pass.get(0).generatedAt();
+        if (passes.resume(batches)) {
+            network.parameters().assign(versions.at(generatedAt));
+        } else {
+            forward(batches, generatedAt);
+        }
+        NamedTensors penalty = NamedTensors.concatRows(pass.stream()
+                .map(fold -> generated.get(fold.batch()).penalty().times(fold.weight()))
+                .toList());
+        FloatTensor gradient = FloatTensor.concatRows(pass.stream()
+                .map(fold -> generated.get(fold.batch()).padded(step.weighted(fold)))
+                .toList());
+        network.accumulateGradients(penalty.with(IMAGE, gradient));
+        passes.endLast();
+    }
+
+    private void requireFinite(long step) {
+        if (!versions.current().isFinite()) {
+            throw new CodedException(
+                    ErrorCode.GENERATOR_DIVERGED,
+                    "A weight of the generator is not finite after step " + step
+                            + network.parameters().originOfNonFinite()
+                            + ", so the step was not written. Start a new run with a lower --learning-rate.");
+        }
+    }
+
+    /** Frees the weights and activations that no batch needs whose gradient can still be folded. */
+    void retainFoldable(RunState state) {
+        Set<BatchId> foldable =
+                state.foldable(run.allowedStaleness(state.members().size()));
+        foldable.removeIf(state::isDraft);
+        versions.keep(foldable.stream().map(state::generatedAt).collect(Collectors.toSet()));
+        passes.keep(foldable);
+        generated.keySet().retainAll(foldable);
+    }
+
+    /** Forgets the cached passes, because the inputs of the open batches have changed. */
+    void forgetPasses() {
+        passes.clear();
+    }
+
+    /** Whether the weights of a step are still kept. */
+    boolean hasVersion(long step) {
+        return versions.at(step) != null;
+    }
+
+    /** Generates ŷ = G(x) for batches that were opened at the current step. */
+    List<SyntheticBatch> generate(List<BatchId> batches, RunState state) {
+        List<SyntheticBatch> messages = new ArrayList<>();
+        int size = run.batchSize();
+        for (List<BatchId> pass : inPasses(batches)) {
+            FloatTensor images = forward(pass, state.version().step());
+            for (int i = 0; i < pass.size(); i++) {
+                Generated batch = generated.get(pass.get(i));
+                messages.add(new SyntheticBatch(
+                        pass.get(i),
+                        state.version(),
+                        batch.uses(),
+                        batch.cropped(images.rows(i * size, (i + 1) * size))));
+            }
+        }
+        return messages;
+    }
+
+    private FloatTensor forward(List<BatchId> batches, long version) {
+        List<List<Row>> rows = batches.stream().map(rowsOf).toList();
+        GeneratorInput all = inputOf(rows.stream().flatMap(List::stream).toList());
+        passes.begin(batches);
+        network.parameters().assign(versions.at(version));
+        NamedTensors outputs = network.forward(all.tensors(), all.seeds());
+        for (int i = 0; i < batches.size(); i++) {
+            NamedTensors ofBatch = outputs.rows(i * run.batchSize(), (i + 1) * run.batchSize());
+            generated.put(
+                    batches.get(i),
+                    new Generated(
+                            rows.get(i).stream().map(Row::use).toList(),
+                            rows.get(i).stream().map(Row::sent).toList(),
+                            ofBatch.get(IMAGE).shape(),
+                            inputOf(rows.get(i)).penaltyGradient(ofBatch)));
+        }
+        return outputs.get(IMAGE);
+    }
+
+    private GeneratorInput inputOf(List<Row> rows) {
+        return new GeneratorInput(
+                run.generatorNetwork(), rows.stream().map(Row::condition).toList());
+    }
+
+    /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
+    private <T> List<List<T>> inPasses(List<T> batches) {
+        return LazyList.partition(batches, run.mode() == FoldMode.ASYNC ? 1 : run.rowsPerPass() / run.batchSize());
+    }
+
+    /** Returns the network with the moving average of its weights, until the next call of another method. */
+    Network averaged() {
+        passes.begin(List.of());
+        network.parameters().assign(average);
+        return network;
+    }
+
+    /** The settings that describe the network. */
+    RunSettings run() {
+        return run;
+    }
+
+    int parameterCount() {
+        return network.parameters().count();
+    }
+
+    long checksum() {
+        return versions.current().checksum();
+    }
+
+    /** Returns a snapshot that is valid until the next step. Its state lists the steps whose weights open batches need. */
+    Snapshot<List<Long>> snapshot() {
+        Map<String, Supplier<float[]>> tensors = new TreeMap<>();
+        tensors.put(WEIGHTS, versions.current()::asArray);
+        tensors.put(AVERAGE, average::asArray);
+        versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
+        return new Snapshot<>(versions.earlierSteps(), tensors).with(optimizer.state());
+    }
+
+    void restore(Snapshot<List<Long>> snapshot, RunState state) {
+        Parameters parameters = network.parameters();
+        passes.clear();
+        versions.clear();
+        for (long step : snapshot.state()) {
+            versions.add(step, parameters.store(snapshot.tensor(WEIGHTS + "." + step)));
+        }
+        versions.add(state.isDrafting() ? 0 : state.version().step(), parameters.store(snapshot.tensor(WEIGHTS)));
+        average.close();
+        average = parameters.store(snapshot.tensor(AVERAGE));
+        optimizer.restore(snapshot.adam(state.adversarialSteps()));
+    }
+
+    /**
+     * One image of a batch.
+     *
+     * @param sent the part of the network's output that the site receives
+     */
+    record Row(MaskUse use, Condition condition, Crop sent) {}
+
+    /**
+     * A batch after its forward pass.
+     *
+     * @param shape of the network's images
+     * @param penalty the gradient of the centre's own loss
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Generated(List<MaskUse> uses, List<Crop> sent, int[] shape, NamedTensors penalty) {
+
+        FloatTensor cropped(FloatTensor images) {
+            List<FloatTensor> rows = new ArrayList<>();
+            for (int row = 0; row < sent.size(); row++) {
+                rows.add(sent.get(row).of(images.row(row)));
+            }
+            return FloatTensor.stack(rows);
+        }
+
+        /** The adjoint of {@link #cropped}: the gradient is 0 outside the part that was sent. */
+        FloatTensor padded(FloatTensor gradient) {
+            if (gradient.dim(2) == shape[2]) {
+                return gradient;
+            }
+            float[] whole = new float[Math.toIntExact(FloatTensor.elements(shape))];
+            int length = gradient.size() / sent.size();
+            for (int i = 0; i < gradient.size(); i++) {
+                int row = i / length;
+                whole[row * (whole.length / sent.size()) + sent.get(row).source(i % length, shape[2], shape[3])] =
+                        gradient.at(i);
+            }
+            return FloatTensor.adopt(whole, shape);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.asyndgan.generator.algorithm.folding;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.image.DraftSampler;
+import org.asyndgan.generator.algorithm.image.Style;
+import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Supplies the drafts on which the refiner trains.
+ *
+ * <p>Sampling a draft costs many refiner steps, so each is used several times, with other patches and noise. Each site
+ * has an endless sequence of drafts, and a batch takes them from a window that moves along it. A draft depends only on
+ * its number, its style and the network's weights, so the pool is a cache and needs no snapshot. Not thread-safe.
+ */
+final class DraftPool {
+
+    private static final int USES_PER_DRAFT = 12;
+    private static final int WINDOW = 128;
+    private static final int DRAFTS_PER_PASS = 4;
+
+    private final RunSettings run;
+    private final MaskLibrary masks;
+    private final DenoisingNetwork network;
+    private final Map<Pass, List<Draft>> sampled = new HashMap<>();
+
+    /** The caller owns the network, and calls {@link #clear} when it changes the weights. */
+    DraftPool(RunSettings run, MaskLibrary masks, DenoisingNetwork network) {
+        this.run = run;
+        this.masks = masks;
+        this.network = network;
+    }
+
+    /** Returns a draft for a site's synthetic image of this number. */
+    Draft choose(Style style, long image, SplittableRandom random) {
+        long latest = image / USES_PER_DRAFT;
+        sampled.keySet().removeIf(pass -> pass.style().site().equals(style.site()) && pass.isLongBefore(latest));
+        return get(style, latest - random.nextLong(Math.min(latest + 1, WINDOW)));
+    }
+
+    /** Returns the draft of this number in a site's sequence. */
+    Draft get(Style style, long number) {
+        return sampled.computeIfAbsent(new Pass(style, number / DRAFTS_PER_PASS), this::sample)
+                .get((int) (number % DRAFTS_PER_PASS));
+    }
+
+    private List<Draft> sample(Pass pass) {
+        Style style = pass.style();
+        List<MaskUse> uses = masks.choose(new BatchId(style.site(), pass.number()), DRAFTS_PER_PASS);
+        Seed seed =
+                new Seed(run.seed()).at("draft pool").at(style.site().slug()).at(pass.number());
+        List<FloatTensor> images =
+                DraftSampler.ofPictures(run, network, style, seed).next(masks.labels(style.site(), uses));
+        return IntStream.range(0, uses.size())
+                .mapToObj(row -> new Draft(uses.get(row), images.get(row)))
+                .toList();
+    }
+
+    void clear() {
+        sampled.clear();
+    }
+
+    /**
+     * The draft of a whole mask.
+     *
+     * @param image [C, S, S] at the draft's size
+     */
+    record Draft(MaskUse use, FloatTensor image) {}
+
+    private record Pass(Style style, long number) {
+
+        /** The first pass stays, because the previews show it. */
+        boolean isLongBefore(long draft) {
+            return number > 0 && number * DRAFTS_PER_PASS < draft - 2 * WINDOW;
+        }
+    }
+}

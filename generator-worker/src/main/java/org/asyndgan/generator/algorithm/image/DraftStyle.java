@@ -1,0 +1,58 @@
+package org.asyndgan.generator.algorithm.image;
+
+import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * What the draft network needs to imitate the denoiser of one site.
+ *
+ * @param index the site's row of the site embedding, 0 to {@value #COUNT} - 1
+ * @param means the mean intensity of each class and channel, [K, C] row-major, in [-1, 1]
+ * @param hasBodies whether the site's masks have the body class, so that class 0 is the air around the patient
+ * @param isBackgroundBlack whether that air is always -1
+ */
+public record DraftStyle(int index, int channels, List<Float> means, boolean hasBodies, boolean isBackgroundBlack) {
+
+    /** The rows of the site embedding. Further sites share a row, and differ only in their class means. */
+    public static final int COUNT = 64;
+
+    /** The style in a run without a draft. */
+    public static final DraftStyle NONE = new DraftStyle(0, 0, List.of(), false, false);
+
+    public DraftStyle {
+        means = List.copyOf(means);
+    }
+
+    /** The architecture of a run's draft network. */
+    public static Denoiser architecture(RunSettings run) {
+        return new Denoiser(run.channels(), run.classes(), COUNT, run.draft().width());
+    }
+
+    /** A run's draft network, initialised from its seed. The caller closes it. */
+    public static DenoisingNetwork network(RunSettings run) {
+        return new DenoisingNetwork(
+                architecture(run), new Seed(run.seed()).at("draft weights").value());
+    }
+
+    public ClassMeans classMeans() {
+        return new ClassMeans(FloatTensor.generate(means::get, means.size() / channels, channels), isBackgroundBlack);
+    }
+
+    /**
+     * Converts a mask for a site that borrows this style but differs in sharing bodies. A mask without an outline is
+     * taken to be all body, and an outline that this style has never seen is removed.
+     */
+    LabelMap adapted(LabelMap mask, boolean maskHasBody) {
+        if (maskHasBody == hasBodies) {
+            return mask;
+        }
+        return hasBodies ? mask.mapped(k -> k == 0 ? BodyMask.BODY : k) : mask.mapped(k -> k == BodyMask.BODY ? 0 : k);
+    }
+}
