@@ -16,6 +16,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.InputHashChain;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.protocol.RunSettings;
@@ -48,7 +49,7 @@ public final class AnswerJournal {
     private AnswerJournal(Optional<Path> file, RunSettings run, String engine) {
         this.file = file;
         this.engine = engine;
-        this.capacity = (int) Math.min(MAX_ENTRIES, SiteDiscriminator.maxAnswers(run));
+        this.capacity = (int) Math.min(MAX_ENTRIES, SiteDiscriminator.maxAnswers(run) + SiteDenoiser.maxAnswers(run));
         this.entries = ByteBuffer.allocate(capacity * ENTRY_BYTES);
     }
 
@@ -85,9 +86,19 @@ public final class AnswerJournal {
         });
     }
 
-    /** Returns the number of gradients sent so far. */
+    /** Returns the number of gradients sent so far, by the denoiser and the discriminator together. */
     public long count() {
         return header.count();
+    }
+
+    /** Returns the number of gradients that the denoiser has sent so far. */
+    public long drafts() {
+        return header.drafts();
+    }
+
+    /** Whether the site may answer from the denoiser with this fingerprint: it has not answered from another. */
+    public boolean allowsDenoiser(long fingerprint) {
+        return header.denoiser() == 0 || header.denoiser() == fingerprint;
     }
 
     /** The discriminator's optimiser steps at the latest gradient. */
@@ -123,12 +134,15 @@ public final class AnswerJournal {
         return entries.slice(slot(answers), ENTRY_BYTES).equals(ByteBuffer.wrap(entry(steps, received)));
     }
 
-    /** Records a gradient before it is sent, with the discriminator's steps before and after it. */
-    void addGradient(SiteInbox.Received received, long stepsBefore, long stepsAfter, long acknowledged) {
+    /** Records a gradient before it is sent, with the discriminator's steps before and after it and the denoiser's fingerprint. */
+    void addGradient(SiteInbox.Received received, long stepsBefore, long stepsAfter, long denoiser, long acknowledged) {
+        boolean isDraft = received.batch().isDraft();
         entries.put(slot(header.count()), entry(stepsBefore, received));
         save(new Header(
                 header.owner(),
                 header.count() + 1,
+                header.drafts() + (isDraft ? 1 : 0),
+                isDraft ? denoiser : header.denoiser(),
                 stepsAfter,
                 received.offset() + 1,
                 acknowledged,
@@ -138,12 +152,15 @@ public final class AnswerJournal {
     /**
      * Records a refusal before it is sent.
      *
-     * @param answers the discriminator's count of gradients, which exceeds the journal's if the file was lost
+     * @param answers the site's count of gradients, which exceeds the journal's if the file was lost
+     * @param drafts the denoiser's part of them
      */
-    void addRefusal(long position, long answers, long acknowledged) {
+    void addRefusal(long position, long answers, long drafts, long acknowledged) {
         save(new Header(
                 header.owner(),
                 Math.max(header.count(), answers),
+                Math.max(header.drafts(), drafts),
+                header.denoiser(),
                 header.steps(),
                 position,
                 acknowledged,
@@ -226,17 +243,34 @@ public final class AnswerJournal {
      * The start of the file, followed by its checksum. It fits into one disk sector.
      *
      * @param owner the number of claims so far
+     * @param denoiser the fingerprint of the denoiser that has answered, or 0
      * @param acknowledged the position of the last answer that the brokers had stored when this header was written
      */
-    private record Header(long owner, long count, long steps, long position, long acknowledged, long engineHash) {
+    private record Header(
+            long owner,
+            long count,
+            long drafts,
+            long denoiser,
+            long steps,
+            long position,
+            long acknowledged,
+            long engineHash) {
 
-        static final int BYTES = 7 * Long.BYTES;
-        static final Header EMPTY = new Header(0, 0, 0, 0, 0, 0);
+        static final int BYTES = 9 * Long.BYTES;
+        static final Header EMPTY = new Header(0, 0, 0, 0, 0, 0, 0, 0);
 
         static Header read(FileChannel channel) throws IOException {
             byte[] bytes = Channels.newInputStream(channel).readNBytes(BYTES);
             ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(bytes, BYTES));
-            var header = new Header(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+            var header = new Header(
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong());
             if (!Arrays.equals(header.bytes(), bytes)) {
                 throw new IOException("its checksum is wrong");
             }
@@ -244,12 +278,12 @@ public final class AnswerJournal {
         }
 
         Header withNextOwner() {
-            return new Header(owner + 1, count, steps, position, acknowledged, engineHash);
+            return new Header(owner + 1, count, drafts, denoiser, steps, position, acknowledged, engineHash);
         }
 
         byte[] bytes() {
             ByteBuffer out = ByteBuffer.allocate(BYTES);
-            out.putLong(owner).putLong(count).putLong(steps);
+            out.putLong(owner).putLong(count).putLong(drafts).putLong(denoiser).putLong(steps);
             out.putLong(position).putLong(acknowledged).putLong(engineHash);
             CRC32 checksum = new CRC32();
             checksum.update(out.array(), 0, out.position());

@@ -2,6 +2,11 @@ package org.asyndgan.discriminator.algorithm;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
@@ -16,8 +21,19 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
-/** A site in one run, built from the run's settings and the site's data. Closing it closes the network. */
-public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator discriminator) implements AutoCloseable {
+/**
+ * A site in one run, built from the run's settings and the site's data. Closing it closes its networks.
+ *
+ * @param network the discriminator's network
+ * @param denoiser refuses all batches until it has loaded the result of a training with {@code denoiserPlan}
+ */
+public record LocalSite(
+        SharedMasks masks,
+        Network network,
+        SiteDiscriminator discriminator,
+        DenoiserPlan denoiserPlan,
+        SiteDenoiser denoiser)
+        implements AutoCloseable {
 
     /** Creates a simulated site: no differential privacy, and a secret derived from the run's seed. */
     public static LocalSite of(RunSettings run, SiteDataset dataset) {
@@ -63,7 +79,33 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
         RealSamples real = RealSamples.of(run, masks, keyedRandom);
         WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
-        return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, real, warmUp, account));
+        var discriminator = new SiteDiscriminator(run, network, adam, masks, real, warmUp, account);
+        DenoiserPlan plan = denoiserPlan(run, masks, secret);
+        return new LocalSite(
+                masks,
+                network,
+                discriminator,
+                account.isPresent() ? plan.excluded(DenoiserVerdict.DIFFERENTIAL_PRIVACY) : plan,
+                new SiteDenoiser());
+    }
+
+    /** Returns the plan of a site that trains a denoiser under the standard guard, if the run and its data allow one. */
+    public static DenoiserPlan denoiserPlan(RunSettings run, SharedMasks masks, byte[] secret) {
+        KeyedRandom runRandom = keyedRandomOf(run, masks.site(), secret);
+        return new DenoiserPlan(
+                run, masks, new KeyedRandom(secret), runRandom, DenoiserGuard.STANDARD, Optional.empty());
+    }
+
+    /** Returns the same site with another plan. Both share their networks, so close only one. */
+    public LocalSite with(DenoiserPlan other) {
+        return new LocalSite(masks, network, discriminator, other, denoiser);
+    }
+
+    /** Trains the denoiser to the end without saving it, and loads it if it passes. Returns the finished training. */
+    public DenoiserTraining trainDenoiser() {
+        DenoiserTraining training = DenoiserTraining.completed(denoiserPlan);
+        denoiser.load(training);
+        return training;
     }
 
     /**
@@ -79,5 +121,6 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
     @Override
     public void close() {
         network.close();
+        denoiser.close();
     }
 }

@@ -7,6 +7,8 @@ import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
+import org.asyndgan.discriminator.algorithm.gradient.Responder;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.LogLostException;
@@ -22,7 +24,8 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 
 /**
- * A site's duty cycle: reads synthetic batches and sends one answer for each. Not thread-safe.
+ * A site's duty cycle: reads synthetic batches and sends one answer for each. The denoiser answers draft batches,
+ * and the discriminator all others. Not thread-safe.
  *
  * <p>The centre controls the log, including its offsets, so the loop trusts only its {@link AnswerJournal}:
  *
@@ -43,6 +46,7 @@ public final class SiteLoop {
     private static final String LOST_IN_RESTART = "was being answered when the site restarted";
 
     private final SiteDiscriminator discriminator;
+    private final SiteDenoiser denoiser;
     private final Optional<CopyCheck> copyCheck;
     private final String session;
     private final boolean sendsRealScores;
@@ -72,10 +76,12 @@ public final class SiteLoop {
      * @param session a random id, regenerated whenever the worker starts
      * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
      * @param nanoTime monotonic clock, used only to measure computing times
-     * @throws IllegalArgumentException if real scores or the copy check are combined with differential privacy
+     * @throws IllegalArgumentException if real scores, the copy check or a denoiser are combined with differential
+     *     privacy, or if the site has answered from another denoiser
      */
     public <L extends SiteInbox & SiteOutbox> SiteLoop(
             SiteDiscriminator discriminator,
+            SiteDenoiser denoiser,
             Optional<CopyCheck> copyCheck,
             String session,
             boolean sendsRealScores,
@@ -92,7 +98,14 @@ public final class SiteLoop {
             throw new IllegalArgumentException(
                     "Alarms of the copy check are not covered by differential privacy; turn it off");
         }
+        if (denoiser.isLoaded() && discriminator.privacy().isPresent()) {
+            throw new IllegalArgumentException("A denoiser is not covered by differential privacy; leave it out");
+        }
+        if (denoiser.isLoaded() && !journal.allowsDenoiser(denoiser.fingerprint())) {
+            throw new IllegalArgumentException("The site has answered from another denoiser; leave this one out");
+        }
         this.discriminator = discriminator;
+        this.denoiser = denoiser;
         this.copyCheck = copyCheck;
         this.session = session;
         this.sendsRealScores = sendsRealScores;
@@ -117,7 +130,10 @@ public final class SiteLoop {
             contradict("the log has lost answers that the site has sent");
         } else if (!isReplaying()) {
             endReplay();
-        } else if (journal.canReplayAfter(discriminator.answers())) {
+        } else if (denoiser.answers() < journal.drafts() && !denoiser.isLoaded()) {
+            observer.lost(position, journal.position(), "the site no longer has its denoiser");
+            skipReplay();
+        } else if (journal.canReplayAfter(answers())) {
             seek(position);
         } else {
             observer.lost(position, journal.position(), "the engine has changed, or the snapshot is too old");
@@ -128,6 +144,7 @@ public final class SiteLoop {
     private void restore(Snapshot<SiteState> snapshot) {
         SiteState state = snapshot.state();
         discriminator.restore(new Snapshot<>(state.discriminator(), snapshot.tensors()));
+        denoiser.skipTo(state.draftAnswers());
         copyCheck.ifPresent(check -> check.restore(state.copyCheck()));
         position = state.position();
         lostReplays = state.lostReplays();
@@ -178,7 +195,7 @@ public final class SiteLoop {
         if (!passesCopyCheck(received)) {
             return;
         }
-        if (!discriminator.pay(received.batch(), /* wasAnswered= */ false)) {
+        if (!responderFor(received.batch()).pay(received.batch(), /* wasAnswered= */ false)) {
             // Leave the batch unanswered, because the budget may be raised later.
             leave(Participation.BUDGET_SPENT);
             return;
@@ -186,7 +203,7 @@ public final class SiteLoop {
         long stepsBefore = discriminator.steps();
         SiteAnswer answer = answerOrLeave(received.batch());
         if (answer instanceof SiteGradient gradient) {
-            journal.addGradient(received, stepsBefore, discriminator.steps(), logged);
+            journal.addGradient(received, stepsBefore, discriminator.steps(), denoiser.fingerprint(), logged);
             position = received.offset() + 1;
             send(received.batch(), gradient, start);
         } else if (answer instanceof SiteRefusal refusal) {
@@ -201,16 +218,18 @@ public final class SiteLoop {
      * crash cannot lose it.
      */
     private boolean passesCopyCheck(SiteInbox.Received received) {
-        if (copyCheck.isEmpty() || !discriminator.accepts(received.batch())) {
+        Responder responder = responderFor(received.batch());
+        if (copyCheck.isEmpty() || !responder.accepts(received.batch())) {
             return true;
         }
+        SyntheticBatch revealed = responder.revealedBy(received.batch());
         CopyCheck check = copyCheck.get();
         boolean isFirst = check.status() != CopyCheckStatus.ALARM;
         // Meanwhile, D computes the part of its step that can still be discarded.
         Optional<CopyCheck.Alarm> alarm = Overlap.run(
                 "copy-check",
-                () -> check.check(received.batch()),
-                () -> discriminator.prepare(received.batch()),
+                () -> check.check(revealed),
+                () -> responder.prepare(received.batch()),
                 result -> result.ifPresent(raised -> report(raised, received, isFirst)));
         return alarm.isEmpty() || check.mode() != CopyCheck.Mode.PAUSE;
     }
@@ -229,7 +248,7 @@ public final class SiteLoop {
     }
 
     private void replay(SiteInbox.Delivery next) {
-        long answers = discriminator.answers();
+        long answers = answers();
         if (next.offset() < journal.offsetAfter(answers)) {
             // This record was refused.
             position = next.offset() + 1;
@@ -251,10 +270,12 @@ public final class SiteLoop {
     private void retrain(SiteInbox.Received received) {
         SyntheticBatch batch = received.batch();
         long start = nanoTime.getAsLong();
+        Responder responder = responderFor(batch);
+        SyntheticBatch revealed = responder.revealedBy(batch);
         boolean passes = copyCheck.isEmpty()
                 || Overlap.run(
-                        "copy-check", () -> copyCheck.get().passesAgain(batch), () -> discriminator.prepare(batch));
-        discriminator.pay(batch, /* wasAnswered= */ true);
+                        "copy-check", () -> copyCheck.get().passesAgain(revealed), () -> responder.prepare(batch));
+        responder.pay(batch, /* wasAnswered= */ true);
         SiteAnswer answer = answerOrLeave(batch);
         position = received.offset() + 1;
         replayed++;
@@ -305,7 +326,8 @@ public final class SiteLoop {
             refuseAll(end, LOST_IN_RESTART);
         }
         // The centre can make a write fail, so none may come between the warm-up and its snapshot.
-        discriminator.skipTo(journal.count(), journal.steps());
+        discriminator.skipTo(journal.count() - journal.drafts(), journal.steps());
+        denoiser.skipTo(journal.drafts());
         position = end;
         if (!save() && isJoined()) {
             transitionTo(Participation.STATE_NOT_SAVED);
@@ -321,10 +343,10 @@ public final class SiteLoop {
         inbox.startAt(offset);
     }
 
-    /** Answers a batch. If D diverges or hits its limit, the site fails without saving and the run continues. */
+    /** Answers a batch. If D diverges or a limit is reached, the site fails without saving and the run continues. */
     private SiteAnswer answerOrLeave(SyntheticBatch batch) {
         try {
-            return discriminator.answer(batch);
+            return responderFor(batch).answer(batch);
         } catch (CodedException e) {
             if (e.code() == ErrorCode.DISCRIMINATOR_DIVERGED || e.code() == ErrorCode.ANSWER_LIMIT) {
                 transitionTo(Participation.failed(e.code()));
@@ -339,7 +361,7 @@ public final class SiteLoop {
         outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
         logged = position;
         observer.answered(batch, gradient);
-        discriminator.learnAhead();
+        responderFor(batch).learnAhead();
     }
 
     private void refuseAll(long end, String reason) {
@@ -350,7 +372,7 @@ public final class SiteLoop {
         if (isJoined()) {
             observer.sending();
         }
-        journal.addRefusal(end, discriminator.answers(), logged);
+        journal.addRefusal(end, answers(), denoiser.answers(), logged);
         position = end;
         outbox.answer(refusal, position);
         logged = position;
@@ -398,7 +420,7 @@ public final class SiteLoop {
     private boolean save() {
         Snapshot<SiteDiscriminator.State> network = discriminator.snapshot();
         CopyCheck.State counts = copyCheck.map(CopyCheck::state).orElse(CopyCheck.State.INITIAL);
-        var state = new SiteState(++snapshotNumber, position, lostReplays, network.state(), counts);
+        var state = new SiteState(++snapshotNumber, position, lostReplays, denoiser.answers(), network.state(), counts);
         boolean isSaved = snapshots.replace(snapshotNumber, new Snapshot<>(state, network.tensors()));
         if (isSaved) {
             snapshotPosition = position;
@@ -406,8 +428,17 @@ public final class SiteLoop {
         return isSaved;
     }
 
-    /** Whether D has yet to repeat steps whose gradients were sent before the restart. */
+    private Responder responderFor(SyntheticBatch batch) {
+        return batch.isDraft() ? denoiser : discriminator;
+    }
+
+    /** The number of gradients of both kinds, as the journal counts them. */
+    private long answers() {
+        return denoiser.answers() + discriminator.answers();
+    }
+
+    /** Whether the site has yet to repeat gradients that were sent before the restart. */
     private boolean isReplaying() {
-        return discriminator.answers() < journal.count();
+        return answers() < journal.count();
     }
 }

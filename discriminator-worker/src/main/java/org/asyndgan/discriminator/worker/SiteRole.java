@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -53,6 +55,9 @@ import org.slf4j.LoggerFactory;
 final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRole.class);
+
+    /** The task of a run that is no longer selected. It is closed immediately. */
+    private static final RunTask NO_TASK = () -> 0;
 
     private final String session = UUID.randomUUID().toString();
     private final EffectiveSettings settings;
@@ -228,10 +233,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     @Override
     public RunTask open(RunContext context) {
         context.own((AutoCloseable) runs::deactivate);
+        return unlessAbandoned(context, () -> runs.activate(context.run()) ? start(context) : NO_TASK);
+    }
+
+    private RunTask unlessAbandoned(RunContext context, Supplier<RunTask> opening) {
         try {
-            if (runs.activate(context.run())) {
-                return join(context);
-            }
+            return opening.get();
         } catch (ConsentEndedException e) {
             view.state("waiting for a run");
         } catch (CodedException e) {
@@ -240,11 +247,11 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             view.state("waiting for a run");
             view.refusedRun(context.run().name(), e.getMessage());
         }
-        // The run is no longer selected, so this task is closed immediately.
-        return () -> 0;
+        return NO_TASK;
     }
 
-    private RunTask join(RunContext context) {
+    /** Trains the denoiser first if the site needs one, and otherwise joins at once. */
+    private RunTask start(RunContext context) {
         RunSettings run = context.run();
         Path folder = context.state();
         PreparedRun prepared = lastReviewed.orElseThrow();
@@ -290,19 +297,37 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 .with(
                         "differential privacy",
                         account.map(own -> own.training().identity()).orElse("off"));
-        var snapshots = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
-        SiteLoop loop = new SiteLoop(
-                site.discriminator(),
-                prepared.newCopyCheck(),
-                session,
-                properties.sendRealScores(),
-                context.own(new SiteLink(context.link(), run, properties.site())),
-                new SnapshotSchedule(snapshots, System::nanoTime, telemetry),
-                sent,
-                System::nanoTime,
-                telemetry);
-        loop.recover();
-        return new SiteTask(run, loop, telemetry, runs, this::finished);
+        DenoiserTraining training = context.own(DenoiserTraining.open(
+                site.denoiserPlan(),
+                snapshots(folder.resolve("denoiser"), identity, telemetry.ofTraining()),
+                /* mayTrain= */ sent.count() == 0));
+        Supplier<RunTask> join = () -> {
+            training.requireFingerprint(sent::allowsDenoiser);
+            site.denoiser().load(training);
+            telemetry.trained(training);
+            SiteLoop loop = new SiteLoop(
+                    site.discriminator(),
+                    site.denoiser(),
+                    prepared.newCopyCheck(),
+                    session,
+                    properties.sendRealScores(),
+                    context.own(new SiteLink(context.link(), run, properties.site())),
+                    snapshots(folder, identity, telemetry),
+                    sent,
+                    System::nanoTime,
+                    telemetry);
+            loop.recover();
+            return new SiteTask(run, loop, telemetry, runs, this::finished);
+        };
+        return training.isDone()
+                ? join.get()
+                : new DenoiserTask(training, telemetry, runs::announceTraining, () -> unlessAbandoned(context, join));
+    }
+
+    private static SnapshotSchedule snapshots(
+            Path folder, TrainingIdentity identity, SnapshotSchedule.Observer observer) {
+        var store = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
+        return new SnapshotSchedule(store, System::nanoTime, observer);
     }
 
     /** The cache of a worker with a named run serves no later run. */

@@ -5,6 +5,7 @@ import static org.asyndgan.protocol.ParticipationState.DECLINED;
 import static org.asyndgan.protocol.ParticipationState.JOINED;
 import static org.asyndgan.protocol.ParticipationState.LEFT;
 import static org.asyndgan.protocol.ParticipationState.PAUSED;
+import static org.asyndgan.protocol.ParticipationState.TRAINING;
 
 import java.time.InstantSource;
 import java.util.EnumSet;
@@ -291,7 +292,8 @@ final class SiteRuns implements RunSelector {
     private void announce(OpenRun run, Participation state) {
         var next = new Announcement(state, log.history().hasCopyAlarm());
         if (!run.announced().equals(Optional.of(next))) {
-            recordState(run, state);
+            // The audit log gets one entry for the training, without its progress.
+            recordState(run, state.is(TRAINING) ? new Participation(TRAINING, "") : state);
             if (publish(run.settings(), next, false)) {
                 run.markAnnounced(next);
             }
@@ -315,7 +317,7 @@ final class SiteRuns implements RunSelector {
         } else if (run.review() instanceof Refusal refusal && !refusal.message().equals(state.reason())) {
             text += "; " + refusal.message();
         }
-        boolean needsAttention = state.is(LEFT) ? run.isTemporarilyRefused() : !state.is(JOINED);
+        boolean needsAttention = state.is(LEFT) ? run.isTemporarilyRefused() : !state.is(JOINED) && !state.is(TRAINING);
         (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
         health.problem("run " + name, needsAttention ? "run " + name + ": " + text : "");
     }
@@ -378,6 +380,11 @@ final class SiteRuns implements RunSelector {
             recordState(open.get(), next);
             open.get().markAnnounced(new Announcement(next, next.equals(Participation.COPY_ALARM)));
         }
+    }
+
+    /** Tells the centre how far the site has trained its denoiser for the active run. */
+    void announceTraining(Participation progress) {
+        announce(runs.get(active.orElseThrow().run()), progress);
     }
 
     /** Called before the active run's loop sends data. Throws {@link ConsentEndedException} if a decision forbids it. */

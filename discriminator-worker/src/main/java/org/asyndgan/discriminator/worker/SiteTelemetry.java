@@ -12,6 +12,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.Participation;
@@ -19,6 +20,7 @@ import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Telemetry;
 
@@ -30,6 +32,12 @@ final class SiteTelemetry implements SiteObserver {
 
     private static final String BATCHES = "batches from the generator";
 
+    private static final EventType TRAINING = EventType.info("training")
+            .every(100)
+            .health("trained step {denoiserStep} of its denoiser", "its own training")
+            .gauge("asyndgan.site.denoiser.step", "denoiserStep", "site");
+    private static final EventType TRAINED =
+            EventType.info("trained").gauge("asyndgan.site.denoiser.used", "used", "site");
     private static final EventType STARTED =
             withBudget(EventType.info("started").published().health("joined at position {position}", BATCHES));
     private static final EventType ANSWERED = withBudget(EventType.info("answered")
@@ -44,6 +52,12 @@ final class SiteTelemetry implements SiteObserver {
             .gauge("asyndgan.site.adversarial.loss", "adversarialLoss", "site")
             .gauge("asyndgan.site.score", "realScore", "site", "of=real")
             .gauge("asyndgan.site.score", "fakeScore", "site", "of=fake"));
+    private static final EventType DENOISED = EventType.info("denoised")
+            .publishedWithoutText()
+            .every(100)
+            .health("answered draft batch {batch} of step {step}", BATCHES)
+            .counter("asyndgan.site.answers", "site")
+            .gauge("asyndgan.site.step", "step", "site");
     private static final EventType REFUSED =
             EventType.warn("refused").published().counter("asyndgan.site.refused", "site");
     private static final EventType COPY_ALARM = EventType.warn("copied").published();
@@ -96,6 +110,38 @@ final class SiteTelemetry implements SiteObserver {
                 .gauge("asyndgan.site.privacy.delta", "delta", "site");
     }
 
+    /** Called after each step of the denoiser's training. The loss depends on real images, so it stays at the site. */
+    void training(DenoiserTraining training) {
+        event(TRAINING)
+                .with("denoiserStep", training.steps())
+                .local("loss", training.loss())
+                .emit();
+        view.state("training its denoiser");
+    }
+
+    /** Called with the finished training whenever the site is about to join. */
+    void trained(DenoiserTraining training) {
+        event(TRAINED)
+                .with("used", training.passed().isPresent() ? 1 : 0)
+                .local("verdict", training.description())
+                .emit();
+    }
+
+    /** Returns an observer for the snapshots of the denoiser's training, during which the site sends no masks or answers. */
+    SnapshotSchedule.Observer ofTraining() {
+        return new SnapshotSchedule.Observer() {
+            @Override
+            public void snapshotted(long step) {
+                reportSnapshot();
+            }
+
+            @Override
+            public void snapshotFailed(long step, String why) {
+                reportFailedSnapshot(why);
+            }
+        };
+    }
+
     @Override
     public void changing(Participation next) {
         onChange.accept(next);
@@ -116,6 +162,13 @@ final class SiteTelemetry implements SiteObserver {
     @Override
     public void answered(SyntheticBatch batch, SiteGradient gradient) {
         answers++;
+        if (batch.isDraft()) {
+            event(DENOISED)
+                    .step(batch.generatedBy().step())
+                    .local("batch", batch.id())
+                    .emit();
+            return;
+        }
         SiteReport report = gradient.report();
         Map<String, Double> ofSynthetic = Map.of(
                 "adversarialLoss", report.adversarialLoss(),
@@ -183,16 +236,24 @@ final class SiteTelemetry implements SiteObserver {
 
     @Override
     public void snapshotted(long number) {
+        reportSnapshot();
+        countSent();
+    }
+
+    private void reportSnapshot() {
         event(SNAPSHOTTED).emit();
         view.snapshotted(Instant.now());
-        countSent();
     }
 
     @Override
     public void snapshotFailed(long number, String why) {
+        reportFailedSnapshot(why);
+        countSent();
+    }
+
+    private void reportFailedSnapshot(String why) {
         event(SNAPSHOT_FAILED).local("reason", why).emit();
         view.problem(why);
-        countSent();
     }
 
     void budgetSpent() {
@@ -214,6 +275,12 @@ final class SiteTelemetry implements SiteObserver {
         event(FINISHED).emit();
         view.state("finished");
         countSent();
+    }
+
+    /** Called when the site stops before it has joined, and so has sent nothing that the audit log counts. */
+    void stoppedTraining() {
+        event(STOPPED).emit();
+        view.state("waiting for a run");
     }
 
     void stopped() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Mode;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
@@ -194,6 +195,7 @@ class CopyAlarmTest {
                 TinySite.discriminator(RUN, site.masks(), account, network -> new Momentum(network.parameters()));
         SiteLoop loop = new SiteLoop(
                 discriminator,
+                new SiteDenoiser(),
                 CopyCheck.of(mode, RUN, site.masks(), List.of()),
                 "session",
                 false,

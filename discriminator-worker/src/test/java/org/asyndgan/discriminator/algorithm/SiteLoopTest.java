@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.TinySite;
@@ -430,6 +431,7 @@ class SiteLoopTest {
         var cadence = new SnapshotSchedule(snapshots, () -> 0, observer);
         SiteLoop loop = new SiteLoop(
                 discriminator,
+                new SiteDenoiser(),
                 Optional.empty(),
                 "session",
                 sendsRealScores,

@@ -26,6 +26,7 @@ import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
@@ -299,6 +300,7 @@ class HostileLogSimulation {
                     Optional.empty());
             return new SiteLoop(
                     discriminator,
+                    new SiteDenoiser(),
                     Optional.of(copyCheck),
                     "session",
                     false,

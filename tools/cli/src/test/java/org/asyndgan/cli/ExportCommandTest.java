@@ -96,7 +96,7 @@ class ExportCommandTest {
         try (Network network = RUN.discriminatorNetwork().open(5)) {
             float[] weights = network.parameters().values();
             var trained = new SiteDiscriminator.State(7, 7, GeneratorVersion.INITIAL, InputHashChain.NONE);
-            var state = new SiteState(8, 8, 0, trained, CopyCheck.State.INITIAL);
+            var state = new SiteState(8, 8, 0, 0, trained, CopyCheck.State.INITIAL);
             new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), output::append)
                     .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));
             return weights;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
@@ -33,6 +34,9 @@ import org.asyndgan.protocol.SyntheticBatch;
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2, and at least 0.8 (0.9 for a
  * sparse view). An honest generator often reaches r, but it uses all masks equally often, so many for one mask indicate
  * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md and docs/attacks.md for its limits.
+ *
+ * <p>For a draft batch, the denoiser's answers are compared with the whole real images at the draft's size. Only single
+ * copies count there, because an honest centre sends the same mask once per noise level.
  *
  * <p>RGB images are compared in grey. Other channels are compared and calibrated one by one, because their mean would
  * dilute a copied channel. Nearly empty real images and channels, such as a missing modality, are left out.
@@ -84,7 +88,12 @@ public final class CopyCheck {
     private final SharedMasks masks;
     private final List<Dihedral> symmetries;
     private final boolean isRgb;
-    private final List<Channel> channels = new ArrayList<>();
+    private final int channelCount;
+    private final List<String> patients;
+    private final List<Channel> channels;
+
+    /** Built at the first draft batch, and shared with restarted checks. */
+    private final AtomicReference<List<Channel>> draftChannels;
 
     /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
     private final Map<String, Integer> resemblances = new HashMap<>();
@@ -102,9 +111,10 @@ public final class CopyCheck {
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
         this.isRgb = run.isRgb();
-        for (List<View> views : viewsByChannel(isRgb ? 1 : run.channels(), patients)) {
-            channels.add(calibrated(views.get(0).channel(), views));
-        }
+        this.channelCount = isRgb ? 1 : run.channels();
+        this.patients = patients;
+        this.channels = index(/* isDraft= */ false);
+        this.draftChannels = new AtomicReference<>();
         this.threshold = lowestThreshold();
     }
 
@@ -113,7 +123,10 @@ public final class CopyCheck {
         this.symmetries = indexed.symmetries;
         this.masks = indexed.masks;
         this.isRgb = indexed.isRgb;
-        this.channels.addAll(indexed.channels);
+        this.channelCount = indexed.channelCount;
+        this.patients = indexed.patients;
+        this.channels = indexed.channels;
+        this.draftChannels = indexed.draftChannels;
         this.threshold = lowestThreshold();
     }
 
@@ -121,7 +134,17 @@ public final class CopyCheck {
         return channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
     }
 
-    private Collection<List<View>> viewsByChannel(int channelCount, List<String> patients) {
+    private List<Channel> index(boolean isDraft) {
+        return viewsByChannel(isDraft).stream()
+                .map(views -> calibrated(views.get(0).channel(), views))
+                .toList();
+    }
+
+    private TrainingSample real(String mask, boolean isDraft) {
+        return isDraft ? masks.draftSample(mask) : masks.sample(new MaskUse(mask, 0));
+    }
+
+    private Collection<List<View>> viewsByChannel(boolean isDraft) {
         Map<Integer, List<View>> views = new TreeMap<>();
         List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
@@ -130,7 +153,7 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                TrainingSample real = masks.sample(new MaskUse(id, 0));
+                TrainingSample real = real(id, isDraft);
                 FloatTensor patch = known(real);
                 for (int channel = 0; channel < channelCount; channel++) {
                     GreyGrid grid = grid(patch, channel);
@@ -139,8 +162,8 @@ public final class CopyCheck {
                         List<View> ofChannel = views.computeIfAbsent(channel, first -> new ArrayList<>());
                         ImageDetail detail =
                                 ofChannel.size() < KEPT_DETAILS ? new ImageDetail(grid, real.labels()) : null;
-                        ofChannel.add(
-                                new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT, detail));
+                        ofChannel.add(new View(
+                                id, isDraft, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT, detail));
                     }
                 }
             }
@@ -182,7 +205,7 @@ public final class CopyCheck {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
-        GreyGrid grid = grid(known(masks.sample(new MaskUse(view.mask(), 0))), view.channel());
+        GreyGrid grid = grid(known(real(view.mask(), view.isDraft())), view.channel());
         return matches(grid, others, view.mask()).stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
@@ -193,7 +216,7 @@ public final class CopyCheck {
     /**
      * Checks all images of a batch and counts them in the {@link #summary}.
      *
-     * @param batch a batch that the discriminator accepts
+     * @param batch a batch that the discriminator accepts, or a draft batch with the denoised images
      * @return the alarm with the highest correlation, if there is any
      */
     public Optional<Alarm> check(SyntheticBatch batch) {
@@ -209,11 +232,15 @@ public final class CopyCheck {
 
     private Optional<Alarm> compare(SyntheticBatch batch) {
         List<Alarm> raised = new ArrayList<>();
-        List<TrainingSample> samples = masks.samplesOf(batch);
+        List<TrainingSample> samples =
+                batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
+        if (batch.isDraft() && draftChannels.get() == null) {
+            draftChannels.set(index(/* isDraft= */ true));
+        }
         for (int row = 0; row < batch.size(); row++) {
             String mask = batch.masks().get(row).mask();
             FloatTensor image = known(samples.get(row));
-            for (Channel channel : channels) {
+            for (Channel channel : batch.isDraft() ? draftChannels.get() : channels) {
                 for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
                     if (match.correlation() > closest) {
                         closest = match.correlation();
@@ -238,7 +265,7 @@ public final class CopyCheck {
         }
         boolean resembles = match.view().mask().equals(mask) && match.correlation() >= channel.resemblanceThreshold();
         String view = mask + "/" + channel.index();
-        if (resembles && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
+        if (resembles && !match.view().isDraft() && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
             resemblances.remove(view);
             return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), channel.resemblanceThreshold()));
         }
@@ -353,7 +380,7 @@ public final class CopyCheck {
         if (view.detailOrNull() != null) {
             return view.detailOrNull();
         }
-        TrainingSample real = masks.sample(new MaskUse(view.mask(), 0));
+        TrainingSample real = real(view.mask(), view.isDraft());
         return new ImageDetail(grid(known(real), view.channel()), real.labels());
     }
 
@@ -431,6 +458,7 @@ public final class CopyCheck {
     /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
     private record View(
             String mask,
+            boolean isDraft,
             int channel,
             int image,
             String patient,

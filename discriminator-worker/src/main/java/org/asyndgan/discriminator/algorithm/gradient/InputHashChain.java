@@ -31,7 +31,7 @@ public record InputHashChain(String hash) {
         return new InputHashChain(HexFormat.of().formatHex(digest.digest()));
     }
 
-    /** Extends the chain with a batch's id, version, masks and images. */
+    /** Extends the chain with a batch's id, version, masks, noise levels and images. */
     public InputHashChain then(SyntheticBatch batch) {
         MessageDigest digest = Sha256.newDigest();
         digest.update(bytes());
@@ -43,6 +43,7 @@ public record InputHashChain(String hash) {
             digest.update(use.mask().getBytes(StandardCharsets.UTF_8));
             digest.update((byte) use.flip());
         }
+        batch.noise().forEach(level -> digest.update((byte) level.round()));
         ByteBuffer images = ByteBuffer.allocate(batch.images().size() * Float.BYTES);
         images.asFloatBuffer().put(batch.images().buffer());
         digest.update(images);

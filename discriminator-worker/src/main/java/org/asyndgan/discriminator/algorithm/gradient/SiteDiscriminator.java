@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.algorithm.gradient;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
@@ -46,7 +45,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  *
  * <p>Deterministic: the same batches in the same order give bit-identical gradients. Not thread-safe.
  */
-public final class SiteDiscriminator {
+public final class SiteDiscriminator implements Responder {
 
     /** The minimum learning rate, regardless of the run file, so that D keeps changing while it is queried. */
     public static final double MIN_LEARNING_RATE = 1e-4;
@@ -106,6 +105,7 @@ public final class SiteDiscriminator {
      * @throws CodedException ADG-401 if the training has diverged, ADG-402 after {@link #maxAnswers} answers
      * @throws IllegalStateException if the privacy budget is spent
      */
+    @Override
     public SiteAnswer answer(SyntheticBatch batch) {
         Optional<String> fault = faultOf(batch);
         return fault.isPresent() ? new SiteRefusal(batch.id(), fault.get()) : step(batch);
@@ -184,6 +184,7 @@ public final class SiteDiscriminator {
     }
 
     /** Precomputes the real half of the next step while idle. Skipped under DP-SGD, which must charge a step first. */
+    @Override
     public void learnAhead() {
         if (privacy.isEmpty() && ahead.isEmpty() && steps > 0) {
             ahead = Optional.of(learnReal());
@@ -194,6 +195,7 @@ public final class SiteDiscriminator {
      * Precomputes the gradient of D's weights for a batch that it {@link #accepts}. Nothing that a snapshot holds changes,
      * so the batch leaves no trace unless it is answered next. Skipped before the warm-up and under DP-SGD.
      */
+    @Override
     public void prepare(SyntheticBatch batch) {
         if (privacy.isEmpty() && steps > 0) {
             prepared = Optional.of(accumulate(batch));
@@ -217,25 +219,24 @@ public final class SiteDiscriminator {
         return HostBatch.unlessOnDevice(run, network, loss, samples);
     }
 
-    /** Whether {@link #answer} would give a gradient instead of a refusal. */
+    /** Returns the batch itself. A gradient is no image, so an attacker must send its reconstructions to refine them. */
+    @Override
+    public SyntheticBatch revealedBy(SyntheticBatch batch) {
+        return batch;
+    }
+
+    @Override
     public boolean accepts(SyntheticBatch batch) {
         return faultOf(batch).isEmpty();
     }
 
     /** Returns the reason to refuse a batch, if any. These rules keep an untrusted generator from steering D. */
     private Optional<String> faultOf(SyntheticBatch batch) {
-        int size = run.patchSize();
-        int[] shape = {run.batchSize(), run.channels(), size, size};
+        Optional<String> misfit = masks.faultOf(batch, run.batchShape());
+        if (misfit.isPresent()) {
+            return misfit;
+        }
         GeneratorVersion version = batch.generatedBy();
-        if (!Arrays.equals(batch.images().shape(), shape)) {
-            return Optional.of("has images " + batch.images() + ", but the run's are " + Arrays.toString(shape));
-        }
-        if (!batch.images().isFinite()) {
-            return Optional.of("has images that are not finite");
-        }
-        if (!batch.masks().stream().allMatch(use -> masks.contains(use.mask()))) {
-            return Optional.of("names a mask that this site has not shared");
-        }
         if (version.step() >= run.steps()) {
             return Optional.of("is from step " + version.step() + ", but the run ends at step " + run.steps());
         }
@@ -255,12 +256,7 @@ public final class SiteDiscriminator {
         }
     }
 
-    /**
-     * Charges the answer to a batch to the privacy budget, if there is one.
-     *
-     * @param wasAnswered true if the batch was answered before a restart, and so must already be charged
-     * @return false if the budget does not allow the answer
-     */
+    @Override
     public boolean pay(SyntheticBatch batch, boolean wasAnswered) {
         return privacy.isEmpty() || faultOf(batch).isPresent() || privacy.get().pay(batch, wasAnswered);
     }
@@ -274,7 +270,7 @@ public final class SiteDiscriminator {
         return masks;
     }
 
-    /** Returns the number of gradients computed so far. */
+    @Override
     public long answers() {
         return answers;
     }

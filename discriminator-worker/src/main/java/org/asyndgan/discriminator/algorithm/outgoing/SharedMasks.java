@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -66,6 +68,7 @@ public final class SharedMasks {
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
     private final ClassStatistics statistics;
+    private final SampleCache drafts = new SampleCache(this::readDraftSample);
     private long[] pixels = {};
     private long packedBytes;
 
@@ -342,6 +345,57 @@ public final class SharedMasks {
         TrainingSample sample = dataset.eightBitSample(view.caseIndex(), view.seed(), view.patch());
         Dihedral symmetry = new Dihedral(use.flip());
         return asTrainedOn(sample).transformed(symmetry::of, symmetry::of);
+    }
+
+    /** Returns the whole real sample of a mask at the draft's size, with the image quantised to 8 bits. */
+    public TrainingSample draftSample(String mask) {
+        return drafts.get(mask);
+    }
+
+    private TrainingSample readDraftSample(String mask) {
+        View view = views.get(mask);
+        FloatTensor image = dataset.sample(view.caseIndex(), view.seed()).image();
+        return draftSampleOf(new MaskUse(mask, 0), run.draftGrid().of(image));
+    }
+
+    /** Each image of a draft batch, [B, C, N, N], with its whole mask at the draft's size. Missing channels are blank. */
+    public List<TrainingSample> draftSamplesOf(List<MaskUse> uses, FloatTensor images) {
+        return IntStream.range(0, uses.size())
+                .mapToObj(row -> draftSampleOf(uses.get(row), images.row(row)))
+                .toList();
+    }
+
+    /** Flips a mask before resampling it, as the centre does. */
+    private TrainingSample draftSampleOf(MaskUse use, FloatTensor image) {
+        View view = views.get(use.mask());
+        LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
+        Unlabelled unknown = unknownToGan(dataset.unlabelled(view.caseIndex(), view.seed(), whole(mask)), mask);
+        UnaryOperator<LabelMap> toDraft = labels -> run.draftGrid().of(new Dihedral(use.flip()).of(labels));
+        return new TrainingSample(dataset.blanked(image, -1), toDraft.apply(mask), unknown.transformed(toDraft));
+    }
+
+    /** Returns why a batch does not fit this shape and these masks, as a phrase that follows "the batch". */
+    public Optional<String> faultOf(SyntheticBatch batch, int[] shape) {
+        if (!Arrays.equals(batch.images().shape(), shape)) {
+            return Optional.of("has images " + batch.images() + ", but the run's are " + Arrays.toString(shape));
+        }
+        if (!batch.images().isFinite()) {
+            return Optional.of("has images that are not finite");
+        }
+        if (!batch.masks().stream().allMatch(use -> contains(use.mask()))) {
+            return Optional.of("names a mask that this site has not shared");
+        }
+        return Optional.empty();
+    }
+
+    /** See {@link SiteDataset#imagesByPatient}. */
+    public Collection<List<Integer>> imagesByPatient() {
+        return dataset.imagesByPatient();
+    }
+
+    /** See {@link SiteDataset#patients}. */
+    public List<String> patients() {
+        return dataset.patients();
     }
 
     private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}

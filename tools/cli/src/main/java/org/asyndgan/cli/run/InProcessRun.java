@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
+import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
@@ -28,19 +29,28 @@ public final class InProcessRun {
     private final GeneratorLoop loop;
     private final Map<SiteId, SiteLoop> sites = new LinkedHashMap<>();
 
-    /** Sets up the run. {@code copyChecks} has an entry for each site with a check; paused sites are never resumed. */
+    /**
+     * Sets up the run, and trains the denoiser of each site that has not loaded one.
+     *
+     * @param copyChecks an entry for each site with a check; paused sites are never resumed
+     */
     public InProcessRun(
             CentralGenerator generator,
-            List<SiteDiscriminator> discriminators,
+            List<LocalSite> localSites,
             Map<SiteId, CopyCheck> copyChecks,
             GeneratorObserver observer) {
-        for (SiteDiscriminator discriminator : discriminators) {
+        localSites.parallelStream()
+                .filter(local -> !local.denoiser().isLoaded())
+                .forEach(LocalSite::trainDenoiser);
+        for (LocalSite local : localSites) {
+            SiteDiscriminator discriminator = local.discriminator();
             SiteId site = discriminator.masks().site();
             var link = log.siteEnd(site, () -> Integer.MAX_VALUE);
             sites.put(
                     site,
                     new SiteLoop(
                             discriminator,
+                            local.denoiser(),
                             Optional.ofNullable(copyChecks.get(site)),
                             "in-process",
                             discriminator.privacy().isEmpty(),

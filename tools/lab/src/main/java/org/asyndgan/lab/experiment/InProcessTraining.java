@@ -6,7 +6,6 @@ import java.util.Map;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
@@ -55,9 +54,7 @@ public final class InProcessTraining implements AutoCloseable {
         this.generator = generator;
         this.sites = sites;
         this.copyChecks = copyChecks;
-        List<SiteDiscriminator> discriminators =
-                sites.stream().map(LocalSite::discriminator).toList();
-        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new Recorder());
+        this.loops = new InProcessRun(CentralGenerator.of(run, generator), sites, copyChecks, new Recorder());
     }
 
     public void runTo(long step) {

@@ -23,6 +23,7 @@ import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
@@ -161,6 +162,7 @@ class LoopsIT {
                 site,
                 new SiteLoop(
                         local.discriminator(),
+                        new SiteDenoiser(),
                         Optional.empty(),
                         session,
                         false,

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
@@ -147,6 +148,7 @@ public final class SimulatedRun {
                 site,
                 new SiteLoop(
                         discriminator,
+                        new SiteDenoiser(),
                         Optional.empty(),
                         "session",
                         false,

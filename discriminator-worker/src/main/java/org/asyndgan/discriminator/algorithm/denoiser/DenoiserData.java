@@ -1,0 +1,137 @@
+package org.asyndgan.discriminator.algorithm.denoiser;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.protocol.RunSettings;
+
+/** The real samples that a denoiser trains on, at the draft's size, and what one pass over them measures. Immutable. */
+final class DenoiserData {
+
+    private static final int BATCH_SIZE = 8;
+
+    /** The outside of the body counts as constant if this fraction of it is black, away from the outline. */
+    private static final double MIN_BLACK = 0.98;
+
+    private final RunSettings run;
+    private final SharedMasks masks;
+
+    /** Each mask id once, and once more if the mask has a label. */
+    private final List<String> lots = new ArrayList<>();
+
+    private final float[] classWeights;
+    private final ClassMeans means;
+
+    DenoiserData(RunSettings run, SharedMasks masks, List<String> ids) {
+        this.run = run;
+        this.masks = masks;
+        var totals = new Totals(run.classes(), run.channels());
+        for (String id : ids) {
+            TrainingSample sample = masks.draftSample(id);
+            totals.add(sample);
+            lots.add(id);
+            if (hasLabel(run, sample.labels())) {
+                lots.add(id);
+            }
+        }
+        this.classWeights = Diffusion.classWeights(totals.pixels);
+        this.means = totals.means(run.image().body(), masks);
+    }
+
+    /** Whether a mask shows more than background and body. */
+    static boolean hasLabel(RunSettings run, LabelMap mask) {
+        int firstLabel = run.image().body() ? BodyMask.BODY + 1 : 1;
+        return Arrays.stream(mask.histogram()).skip(firstLabel).sum() > 0;
+    }
+
+    ClassMeans means() {
+        return means;
+    }
+
+    /** Samples a batch with replacement, slices without a label at half the odds. */
+    List<TrainingSample> batch(SplittableRandom random, boolean isAugmented) {
+        List<TrainingSample> batch = new ArrayList<>();
+        while (batch.size() < BATCH_SIZE) {
+            TrainingSample sample = masks.draftSample(lots.get(random.nextInt(lots.size())));
+            batch.add(isAugmented ? augmented(sample, random) : sample);
+        }
+        return batch;
+    }
+
+    private TrainingSample augmented(TrainingSample sample, SplittableRandom random) {
+        Dihedral symmetry = run.image().symmetry().sample(random);
+        return BicubicWarp.sample(run.draftSize(), random).of(sample.transformed(symmetry::of, symmetry::of));
+    }
+
+    float[] classWeights() {
+        return classWeights.clone();
+    }
+
+    private static final class Totals {
+
+        private final int channels;
+        private final long[] pixels;
+        private final long[] knownPixels;
+        private final double[] sums;
+        private long outside;
+        private long black;
+
+        Totals(int classes, int channels) {
+            this.channels = channels;
+            this.pixels = new long[classes];
+            this.knownPixels = new long[classes];
+            this.sums = new double[classes * channels];
+        }
+
+        void add(TrainingSample sample) {
+            LabelMap labels = sample.labels();
+            for (int p = 0; p < labels.size(); p++) {
+                int k = labels.at(p);
+                pixels[k]++;
+                if (!sample.unlabelled().isUnknown(p)) {
+                    knownPixels[k]++;
+                    float brightest = -1;
+                    for (int c = 0; c < channels; c++) {
+                        float value = sample.image().at(c * labels.size() + p);
+                        sums[k * channels + c] += value;
+                        brightest = Math.max(brightest, value);
+                    }
+                    if (isFarOutside(labels, p)) {
+                        outside++;
+                        black += brightest == -1 ? 1 : 0;
+                    }
+                }
+            }
+        }
+
+        /** Whether a pixel and its four neighbours are of class 0. Resampling mixes the pixels at the outline. */
+        private static boolean isFarOutside(LabelMap labels, int p) {
+            int width = labels.width();
+            return p >= width
+                    && p + width < labels.size()
+                    && labels.at(p) + labels.at(p - 1) + labels.at(p + 1) + labels.at(p - width) + labels.at(p + width)
+                            == 0;
+        }
+
+        /** A class that the site has never seen starts from grey, and a channel that it lacks is black. */
+        ClassMeans means(boolean hasBodyClass, SharedMasks masks) {
+            boolean isBlack = hasBodyClass && pixels[BodyMask.BODY] > 0 && outside > 0 && black >= MIN_BLACK * outside;
+            FloatTensor values = FloatTensor.generate(
+                    i -> isBlack && i < channels ? -1 : sums[i] / Math.max(1, knownPixels[i / channels]),
+                    pixels.length,
+                    channels,
+                    1,
+                    1);
+            return new ClassMeans(masks.blanked(values, -1).reshape(pixels.length, channels), isBlack);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package org.asyndgan.discriminator.algorithm.denoiser;
+
+import java.util.Optional;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Everything that determines a site's denoiser in one run.
+ *
+ * @param siteRandom chooses the held-out patients; the same in all runs
+ * @param runRandom determines the initial weights, the samples and the noise
+ * @param exclusion a reason of the site's own not to train a denoiser
+ */
+public record DenoiserPlan(
+        RunSettings run,
+        SharedMasks masks,
+        KeyedRandom siteRandom,
+        KeyedRandom runRandom,
+        DenoiserGuard guard,
+        Optional<DenoiserVerdict> exclusion) {
+
+    /** A site's denoiser is never wider, whatever the run asks for: the guard needs a network that memorises slowly. */
+    public static final int MAX_WIDTH = 64;
+
+    /** Returns the plan with another guard, for experiments. */
+    public DenoiserPlan with(DenoiserGuard other) {
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, other, exclusion);
+    }
+
+    /** Returns the plan of a site that trains no denoiser. An earlier reason takes precedence. */
+    public DenoiserPlan excluded(DenoiserVerdict reason) {
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, guard, exclusion.or(() -> Optional.of(reason)));
+    }
+
+    /** Why the site trains no denoiser; empty if it trains one. */
+    public Optional<DenoiserVerdict> obstacle() {
+        if (run.denoiserSteps() == 0) {
+            return Optional.of(DenoiserVerdict.NO_DRAFT);
+        }
+        if (exclusion.isEmpty() && masks.imagesByPatient().size() < guard.minPatients()) {
+            return Optional.of(DenoiserVerdict.TOO_FEW_PATIENTS);
+        }
+        return exclusion;
+    }
+
+    public PatientSplit split() {
+        return PatientSplit.of(masks, siteRandom);
+    }
+
+    public Denoiser architecture() {
+        return new Denoiser(
+                run.channels(),
+                run.classes(),
+                1,
+                Math.min(MAX_WIDTH, run.draft().width()));
+    }
+
+    /** Opens a network with trained weights. The caller closes it. */
+    public SliceDenoiser open(TrainedDenoiser trained) {
+        SliceDenoiser denoiser = open(trained.means());
+        denoiser.network().parameters().assign(trained.weights().toArray());
+        return denoiser;
+    }
+
+    /** Opens a network with the initial weights. */
+    SliceDenoiser open(ClassMeans means) {
+        return new SliceDenoiser(new DenoisingNetwork(architecture(), seed("weights", 0)), means, masks);
+    }
+
+    long seed(String purpose, long step) {
+        return runRandom.at("denoiser " + purpose, step).nextLong();
+    }
+}

@@ -1,0 +1,221 @@
+package org.asyndgan.discriminator.algorithm.denoiser;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
+import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+
+/**
+ * A site's local training of its denoiser, from the first step to the {@link DenoiserVerdict}. Nothing leaves the site.
+ *
+ * <p>It advances in small steps, so that the caller can stop between them. After a restart it resumes from its latest
+ * snapshot and ends with the same weights. The result is saved before it can be used, and is never trained again. See
+ * {@link GuardedTrainer} for the rules. Not thread-safe.
+ */
+public final class DenoiserTraining implements AutoCloseable {
+
+    private static final String MEANS = "means";
+    private static final String RECONSTRUCTIONS = "reconstructions";
+
+    private final DenoiserPlan plan;
+    private final SnapshotSchedule snapshots;
+
+    /** Present until there is a verdict. */
+    private Optional<GuardedTrainer> trainer = Optional.empty();
+
+    private Optional<DenoiserVerdict> verdict;
+    private Optional<TrainedDenoiser> result = Optional.empty();
+    private double loss = Double.NaN;
+
+    private DenoiserTraining(DenoiserPlan plan, SnapshotSchedule snapshots) {
+        this.plan = plan;
+        this.snapshots = snapshots;
+        this.verdict = plan.obstacle();
+    }
+
+    /**
+     * Starts or resumes a training. If the plan has an obstacle or the result is stored, it is done at once.
+     *
+     * @param mayTrain false if the site has already answered in this run, so that only a stored result may be used
+     */
+    public static DenoiserTraining open(DenoiserPlan plan, SnapshotSchedule snapshots, boolean mayTrain) {
+        var training = new DenoiserTraining(plan, snapshots);
+        if (!training.isDone()) {
+            training.recover(mayTrain);
+        }
+        return training;
+    }
+
+    private void recover(boolean mayTrain) {
+        Optional<Snapshot<State>> latest = snapshots.latest(State.class);
+        if (latest.isPresent() && latest.get().state().result() != null) {
+            finish(restoreResult(latest.get()));
+        } else if (mayTrain) {
+            trainer = Optional.of(new GuardedTrainer(plan));
+            latest.ifPresent(saved ->
+                    trainer.orElseThrow().restore(new Snapshot<>(saved.state().training(), saved.tensors())));
+        } else {
+            verdict = Optional.of(DenoiserVerdict.NOT_RESTORED);
+        }
+    }
+
+    /** Trains a denoiser to the end, without saving anything. The result is closed, and holds the verdict. */
+    public static DenoiserTraining completed(DenoiserPlan plan) {
+        try (DenoiserTraining training = open(plan, SnapshotSchedule.none(), /* mayTrain= */ true)) {
+            while (!training.isDone()) {
+                training.advance();
+            }
+            return training;
+        }
+    }
+
+    public boolean isDone() {
+        return verdict.isPresent();
+    }
+
+    /** Takes one optimiser step or, after the last, attacks one checkpoint, which costs about as much as 50 steps. */
+    public void advance() {
+        GuardedTrainer open = trainer.orElseThrow();
+        if (!open.isStopped()) {
+            loss = open.train();
+        } else if (open.hasCheckpoint()) {
+            open.check().ifPresent(this::saveAndFinish);
+        } else {
+            verdict = Optional.of(DenoiserVerdict.DIVERGED);
+        }
+        if (isDone()) {
+            close();
+        } else if (snapshots.isDue()) {
+            snapshot();
+        }
+    }
+
+    private void saveAndFinish(TrainedDenoiser trained) {
+        List<Reconstruction> closest = trained.closest();
+        var saved = new Result(
+                trained.steps(),
+                trained.keptStep(),
+                trained.means().isBackgroundConstant(),
+                trained.check(),
+                closest.stream().map(Reconstruction::mask).toList());
+        FloatTensor images =
+                FloatTensor.stack(closest.stream().map(Reconstruction::image).toList());
+        Snapshot<State> snapshot = Snapshot.of(new State(null, saved))
+                .with(Snapshot.WEIGHTS, trained.weights()::toArray)
+                .with(MEANS, trained.means().values()::toArray)
+                .with(RECONSTRUCTIONS, images::toArray);
+        finish(trained);
+        if (!snapshots.replace(maxSteps() + 1, snapshot) && trained.check().passes()) {
+            verdict = Optional.of(DenoiserVerdict.NOT_SAVED);
+        }
+    }
+
+    private TrainedDenoiser restoreResult(Snapshot<State> snapshot) {
+        Result saved = snapshot.state().result();
+        int channels = plan.run().channels();
+        int side = plan.run().draftSize();
+        FloatTensor images = FloatTensor.adopt(
+                snapshot.tensor(RECONSTRUCTIONS), saved.closest().size(), channels, side, side);
+        List<Reconstruction> closest = new ArrayList<>();
+        for (String mask : saved.closest()) {
+            closest.add(new Reconstruction(mask, plan.masks().draftSample(mask), images.row(closest.size())));
+        }
+        float[] weights = snapshot.tensor(Snapshot.WEIGHTS);
+        FloatTensor means = FloatTensor.adopt(snapshot.tensor(MEANS), plan.run().classes(), channels);
+        return new TrainedDenoiser(
+                saved.steps(),
+                saved.keptStep(),
+                FloatTensor.adopt(weights, weights.length),
+                new ClassMeans(means, saved.isBackgroundConstant()),
+                saved.check(),
+                closest);
+    }
+
+    private void finish(TrainedDenoiser trained) {
+        result = Optional.of(trained);
+        verdict = Optional.of(trained.check().passes() ? DenoiserVerdict.PASSED : DenoiserVerdict.FAILED);
+    }
+
+    /** Saves the state of an unfinished training now. */
+    public void snapshot() {
+        trainer.ifPresent(open -> {
+            Snapshot<GuardedTrainer.State> state = open.snapshot();
+            snapshots.save(open.steps(), new Snapshot<>(new State(state.state(), null), state.tensors()));
+        });
+    }
+
+    DenoiserPlan plan() {
+        return plan;
+    }
+
+    /** The number of optimiser steps so far. */
+    public long steps() {
+        return trainer.map(GuardedTrainer::steps)
+                .or(() -> result.map(TrainedDenoiser::steps))
+                .orElse(0L);
+    }
+
+    public long maxSteps() {
+        return plan.run().denoiserSteps();
+    }
+
+    /** Whether the last optimiser step has been taken, and the check is under way. */
+    public boolean isChecking() {
+        return trainer.filter(GuardedTrainer::isStopped).isPresent();
+    }
+
+    /** The training loss of the latest step; NaN before the first step of this instance. */
+    public double loss() {
+        return loss;
+    }
+
+    /** Returns the verdict of a training that {@link #isDone}. */
+    public DenoiserVerdict verdict() {
+        return verdict.orElseThrow();
+    }
+
+    /** Describes the verdict and its reasons for the site's own staff. The text must not leave the site. */
+    public String description() {
+        return verdict().description()
+                + result.map(trained -> " It was trained for " + trained.steps() + " of at most " + maxSteps()
+                                + " steps, and has the weights of step " + trained.keptStep() + ". "
+                                + trained.check().description())
+                        .orElse("");
+    }
+
+    /** Rejects a result unless its {@link TrainedDenoiser#fingerprint} is one that the site may answer from. */
+    public void requireFingerprint(LongPredicate isAllowed) {
+        if (passed().filter(trained -> !isAllowed.test(trained.fingerprint())).isPresent()) {
+            verdict = Optional.of(DenoiserVerdict.NOT_RESTORED);
+        }
+    }
+
+    /** The denoiser that was checked, whatever the verdict. */
+    public Optional<TrainedDenoiser> result() {
+        return result;
+    }
+
+    /** The denoiser, if the site may answer from it. */
+    public Optional<TrainedDenoiser> passed() {
+        return result.filter(trained -> verdict() == DenoiserVerdict.PASSED);
+    }
+
+    /** Releases the networks. The verdict and the result remain available. */
+    @Override
+    public void close() {
+        trainer.ifPresent(GuardedTrainer::close);
+        trainer = Optional.empty();
+    }
+
+    /** The content of a snapshot apart from its tensors. Exactly one component is not null. */
+    record State(GuardedTrainer.State training, Result result) {}
+
+    /** A {@link TrainedDenoiser} apart from its tensors. */
+    record Result(
+            long steps, long keptStep, boolean isBackgroundConstant, MemorisationCheck check, List<String> closest) {}
+}

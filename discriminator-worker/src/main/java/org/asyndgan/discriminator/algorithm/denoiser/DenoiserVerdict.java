@@ -1,0 +1,26 @@
+package org.asyndgan.discriminator.algorithm.denoiser;
+
+/** Whether a site answers draft batches, and if not, why. The centre learns only whether. */
+public enum DenoiserVerdict {
+    PASSED("it has passed the site's memorisation check"),
+    FAILED("it has failed the site's memorisation check"),
+    DIVERGED("its training has diverged"),
+    NOT_SAVED("its weights cannot be saved"),
+    NOT_RESTORED("the site has already answered in this run, without it or from weights that are lost"),
+    TOO_FEW_PATIENTS("the site has too few patients to hold some out"),
+    DECLINED("the site declines it"),
+    DIFFERENTIAL_PRIVACY("differential privacy would not cover it"),
+    NO_DRAFT("the run has no draft");
+
+    private final String reason;
+
+    DenoiserVerdict(String reason) {
+        this.reason = reason;
+    }
+
+    /** Returns a sentence such as "The site uses no denoiser, because the run has no draft." */
+    public String description() {
+        return (this == PASSED ? "The site uses its denoiser, because " : "The site uses no denoiser, because ")
+                + reason + ".";
+    }
+}
