@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DryRunTest {
 
@@ -36,25 +35,6 @@ class DryRunTest {
                 .contains("It also sends the losses", "send-real-scores")
                 .contains(
                         "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon)");
-    }
-
-    @Test
-    void disclosesAndListsTheClassStatistics() {
-        assertThat(run(Map.of())).contains("CLASS STATISTICS", "10 numbers", "2 of 2 classes");
-        assertThat(folder.resolve("leaves/manifest.json")).content().contains("\"mean\" : -0.");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"withheld", "private", "not needed"})
-    void publishesNoStatistics(String reason) {
-        Map<String, Object> site = reason.equals("private")
-                ? Map.of("asyndgan.site.privacy-epsilon", 8, "asyndgan.site.privacy-ledger", folder + "/ledger")
-                : Map.of("asyndgan.site.withhold-statistics", reason.equals("withheld"));
-
-        String summary = run(site, Map.of("generator.kind", reason.equals("not needed") ? "TRANSPOSED" : "REFINER"));
-
-        assertThat(summary).contains("within the site's policy").doesNotContain("CLASS STATISTICS");
-        assertThat(folder.resolve("leaves/manifest.json")).content().contains("\"statistics\" : [ ]");
     }
 
     @Test

@@ -111,7 +111,6 @@ class LedgerAccountTest {
                 false,
                 false,
                 false,
-                false,
                 CopyCheck.Mode.PAUSE,
                 epsilon,
                 1e-5,

@@ -204,7 +204,6 @@ class SiteImagesTest {
                 withholdsBody,
                 false,
                 false,
-                false,
                 CopyCheck.Mode.PAUSE,
                 null,
                 1e-5,

@@ -72,7 +72,6 @@ class SiteTelemetryTest {
                         List.of(),
                         false,
                         false,
-                        false,
                         sends,
                         CopyCheck.Mode.PAUSE,
                         null,

@@ -69,7 +69,7 @@ public record RunSettings(
     /** The name of a class or region. */
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
-    private static final int DRAFTS_PER_MASK = 2;
+    private static final int DRAFTS_PER_MASK = 4;
     private static final int DRAFT_BATCH_SIZE = 8;
     private static final int DRAFT_SIZE_MULTIPLE = 16;
     private static final int STEPS_PER_DRAFT_STEP = 6;
@@ -486,7 +486,7 @@ public record RunSettings(
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help(
-                            "Number of pictures or slices in the synthetic data set; 0 means two per mask, or one with TRANSPOSED")
+                            "Number of pictures or slices in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
                     int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
 

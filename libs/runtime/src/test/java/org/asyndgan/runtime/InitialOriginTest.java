@@ -30,14 +30,16 @@ class InitialOriginTest {
     void survivesARestartWithoutTheFileAndTheSetting() throws IOException {
         Path file = folder.resolve("exported");
         Path state = Files.createDirectory(folder.resolve("state"));
-        assertThat(InitialWeights.keptIn(state, "flag", null).origin()).isEmpty();
+        assertThat(InitialWeights.keptIn(state, "flag", null).file().map(NetworkFile::origin))
+                .isEmpty();
         try (Network network = RUN.generatorNetwork().open(1)) {
             weights(RUN).withOrigin(ORIGIN).writeTo(file);
             InitialWeights.keptIn(state, "flag", file.toString()).assignTo(network.parameters(), "shape");
         }
         Files.delete(file);
 
-        assertThat(InitialWeights.keptIn(state, "flag", null).origin()).contains(ORIGIN);
+        assertThat(InitialWeights.keptIn(state, "flag", null).file().map(NetworkFile::origin))
+                .contains(ORIGIN);
     }
 
     @Test

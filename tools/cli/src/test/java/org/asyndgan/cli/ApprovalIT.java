@@ -131,8 +131,6 @@ class ApprovalIT {
                     .isEqualTo(Map.of(
                             "answers",
                             "3",
-                            "statistics",
-                            "10",
                             "masks",
                             "" + read(topics.masks(APPROVES)).size(),
                             "events",

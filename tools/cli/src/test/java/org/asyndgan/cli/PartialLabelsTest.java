@@ -39,7 +39,6 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.BatchId;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -86,9 +85,7 @@ class PartialLabelsTest {
         assertThat(followAdvice(WarningCode.ABSENT_CLASS)).isEqualTo("b:2=unlabelled");
 
         assertThat(run.generator().siteCode()).isZero();
-        assertThat(site(1).masks().statistics().entries())
-                .extracting(ClassStatistics.Entry::classIndex)
-                .containsOnly(LIVER + BodyMask.BODY);
+        assertThat(learntClasses(site(1).masks())).containsOnly(LIVER + BodyMask.BODY);
         DatasetPlan plan = plan();
         assertThat(plan.masks()).isNotEmpty().allMatch(PartialLabelsTest::hasBothOrgans);
         assertThat(IntStream.range(0, plan.masks().size()).mapToObj(plan::style))
@@ -102,7 +99,7 @@ class PartialLabelsTest {
 
         assertThat(open("a:1=unlabelled,b:2=unlabelled")).isEmpty();
 
-        assertThat(site(1).masks().statistics().hasClass(BodyMask.BODY)).isTrue();
+        assertThat(learntClasses(site(1).masks())).contains(BodyMask.BODY);
         assertThat(plan().masks()).isNotEmpty().allMatch(PartialLabelsTest::hasBothOrgans);
     }
 
@@ -198,7 +195,7 @@ class PartialLabelsTest {
             Unlabelled unknown = site.masks().sample(use).unlabelled();
             assertThat(IntStream.range(0, gradient.size()))
                     .allMatch(p -> (gradient.at(p) == 0) == unknown.isUnknown(p));
-            sent.add(List.of(gradient, site.masks().statistics()));
+            sent.add(List.of(gradient));
         }
         assertThat(sent.get(0)).isEqualTo(sent.get(1));
     }
@@ -294,6 +291,17 @@ class PartialLabelsTest {
     private LoadedCase firstCase() {
         SiteFolder site = folder.sites().get(0);
         return LoadedCase.read(site, site.cases().get(0), LabelReader.of(site), Plane.NONE);
+    }
+
+    /** The classes of the pixels that a site's networks learn from. */
+    private static List<Integer> learntClasses(SharedMasks masks) {
+        return masks.ids().stream()
+                .map(id -> masks.sample(new MaskUse(id, 0)))
+                .flatMap(sample -> IntStream.range(0, sample.labels().size())
+                        .filter(p -> !sample.unlabelled().isUnknown(p))
+                        .mapToObj(sample.labels()::at))
+                .distinct()
+                .toList();
     }
 
     private static boolean hasBothOrgans(CaseMask mask) {

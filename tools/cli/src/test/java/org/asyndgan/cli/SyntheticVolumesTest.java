@@ -98,8 +98,7 @@ class SyntheticVolumesTest {
                 DatasetSummary.of(data).profile(),
                 false);
         sites = data.sites().stream()
-                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16])
-                        .withStatistics(run))
+                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]))
                 .toList();
         generator = shared.resolve(GeneratorFile.NAME);
         published = train(sites.get(0), sites.get(1), generator);

@@ -95,7 +95,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
                 long noise = seed.at(z++).value();
                 Condition condition = drafts.isPresent()
                         ? GeneratorInput.withDraft(run, slice, drafts.get().get(row), Crop.whole(slice), style, noise)
-                        : GeneratorInput.withoutDraft(run, slice, style.site(), noise);
+                        : GeneratorInput.withoutDraft(run, slice, style.site(), seed.value());
                 if (!consumer.test(new TrainingSample(image(condition, slice, style), layout.toLabels(slice)))) {
                     return false;
                 }

@@ -31,6 +31,7 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -227,7 +228,11 @@ class SyntheticDatasetTest {
                 Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
         // The generator paints the background and the body nearly black, and the lesion bright.
         Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
-        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        var generator = new CentralGenerator(
+                run,
+                network,
+                new Momentum(network.parameters()),
+                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
         generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
@@ -241,7 +246,11 @@ class SyntheticDatasetTest {
         RunSettings run = LinearNetwork.RUN.with(Map.of(
                 "image.size", 16, "image.labels", List.of(0, 1, 2), "generator.siteCode", 0, "generator.samples", 50));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
-        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        var generator = new CentralGenerator(
+                run,
+                network,
+                new Momentum(network.parameters()),
+                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
         SplittableRandom random = new SplittableRandom(1);
         List<LabelMap> real = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -270,7 +279,11 @@ class SyntheticDatasetTest {
     void warnsOfAClassThatTheNewMasksLack() {
         RunSettings run = LinearNetwork.RUN.with(Map.of("image.size", 16, "image.body", true, "generator.siteCode", 0));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
-        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        var generator = new CentralGenerator(
+                run,
+                network,
+                new Momentum(network.parameters()),
+                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
         for (int i = 0; i < 10; i++) {
             int lesion = i == 0 ? 2 : 1;
             LabelMap mask = LabelMap.generate(16, 16, 3, p -> p == 136 ? lesion : 1);
@@ -296,7 +309,11 @@ class SyntheticDatasetTest {
         RunSettings run =
                 base.with(Map.of("generator.siteCode", 1, "generator.samples", count, "generator.realMasks", true));
         Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
-        CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        CentralGenerator generator = new CentralGenerator(
+                run,
+                network,
+                new Momentum(network.parameters()),
+                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
         for (byte i = 0; i < 4; i++) {
             generator
                     .masks()

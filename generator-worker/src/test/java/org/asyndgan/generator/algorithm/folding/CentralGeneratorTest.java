@@ -15,6 +15,7 @@ import org.asyndgan.fixture.Momentum;
 import org.asyndgan.fixture.WatchedNetwork;
 import org.asyndgan.generator.algorithm.Previews;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
+import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.BatchId;
@@ -64,7 +65,12 @@ public class CentralGeneratorTest {
         float w1 = 4 - 0.1f * noise * 0.5f;
         assertThat(network.parameters().values()).containsExactly(new float[] {3, w1}, within(1e-6f));
         assertThat(passes).hasSize(1);
-        assertThat(generator.sample(List.of(MASK), MERCY, new long[] {0}).at(0)).isCloseTo((4 + w1) / 2, within(1e-6f));
+        var condition = GeneratorInput.withoutDraft(generator.run(), MASK, MERCY, 0);
+        assertThat(generator
+                        .renderer()
+                        .image(condition, MASK, generator.style(MERCY))
+                        .at(0))
+                .isCloseTo((4 + w1) / 2, within(1e-6f));
     }
 
     @Test

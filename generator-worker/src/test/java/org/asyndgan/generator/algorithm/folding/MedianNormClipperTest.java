@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -55,12 +54,12 @@ class MedianNormClipperTest {
     private void add(Status status, Double... norms) {
         var folded = new Contribution(norms.length, norms.length, List.of(norms));
         var member = new Member(
-                status, 1, CopyCheckStatus.OFF, null, 1, ClassStatistics.NONE, 0, 0, 0, new TreeMap<>(), folded);
+                status, 1, CopyCheckStatus.OFF, null, 1, false, 0, 0, 0, new TreeMap<>(), Contribution.NONE, folded);
         members.put(new SiteId("site-" + members.size()), member);
     }
 
     private double factor(double norm) {
-        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0))
+        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0, 0))
                 .factor(norm);
     }
 }

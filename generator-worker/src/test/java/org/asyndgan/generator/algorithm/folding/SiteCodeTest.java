@@ -3,12 +3,10 @@ package org.asyndgan.generator.algorithm.folding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
-import org.asyndgan.generator.algorithm.image.Painter;
 import org.asyndgan.generator.algorithm.image.SiteCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.ResnetGenerator;
@@ -62,8 +60,8 @@ class SiteCodeTest {
 
     private static FloatTensor input(int siteCode) {
         RunSettings run = LinearNetwork.RUN.with("seed", 1L).with("generator.siteCode", siteCode);
-        return GeneratorInput.of(run, List.of(MASK.labels()), MERCY, Painter.neutral(1), 0)
-                .tensors()
+        return run.generatorNetwork()
+                .inputs(GeneratorInput.withoutDraft(run, MASK.labels(), MERCY, 0))
                 .get(ResnetGenerator.MASK);
     }
 }

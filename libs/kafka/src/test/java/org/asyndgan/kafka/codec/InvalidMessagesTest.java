@@ -11,7 +11,6 @@ import org.asyndgan.kafka.Decoded;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.schemas.BatchMessage;
-import org.asyndgan.schemas.ClassStatisticsField;
 import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.DeadLetterMessage;
 import org.asyndgan.schemas.EventMessage;
@@ -106,20 +105,11 @@ class InvalidMessagesTest {
     void manifests() {
         var manifest = new Sample(
                 TOPICS.sites(MERCY),
-                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null, List.of()));
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null, false));
 
-        manifest.refuses("statistics", statistics(0, Float.NaN, 0f), "out of range");
-        manifest.refuses("statistics", statistics(0, 0, Float.POSITIVE_INFINITY), "out of range");
-        manifest.refuses("statistics", statistics(99, 0, 0f), "do not fit");
-        manifest.refuses("statistics", statistics(0, 0, 0f, 0f), "do not fit");
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
         manifest.refuses("session", "s".repeat(201), "longer than 200 characters");
-    }
-
-    private static List<ClassStatisticsField> statistics(int classIndex, float mean, Float... loadings) {
-        List<Float> row = List.of(loadings);
-        return List.of(new ClassStatisticsField(classIndex, 0, mean, row, row, row, 0f));
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -26,7 +25,6 @@ import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.protocol.BatchId;
-import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.EventData;
@@ -283,15 +281,7 @@ class RoundTripIT {
                         2 * images,
                         List.of(CopyCheckStatus.values()).get(images % 3),
                         privacy,
-                        privacy.isEmpty() && images >= ClassStatistics.MIN_PATIENTS
-                                ? statistics()
-                                : ClassStatistics.NONE));
-    }
-
-    private static ClassStatistics statistics() {
-        Function<Float, List<Float>> row = value -> Collections.nCopies(3, value);
-        return new ClassStatistics(List.of(
-                new ClassStatistics.Entry(1, 0, 0.1f, row.apply(0.2f), row.apply(0.3f), row.apply(0.4f), 0.5f)));
+                        privacy.isEmpty() && images % 2 == 0));
     }
 
     private static Arbitrary<Optional<PrivacyStatement>> privacy() {
@@ -362,7 +352,7 @@ class RoundTripIT {
                                 List.of(CopyCheckStatus.values()).get((int) (number % 3)),
                                 privacy,
                                 number,
-                                statistics())),
+                                number % 2 == 0)),
                         List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
                         Map.of(MERCY, number, new SiteId("st-mary"), 0L),
                         ~number,

@@ -16,6 +16,12 @@ public enum GeneratorKind {
         this.factory = factory;
     }
 
+    /** Builds the architecture for drafts that have the size of the images, or for none. */
+    public GeneratorArchitecture architecture(
+            int classes, int siteCode, int channels, int width, int blocks, double dropout) {
+        return architecture(classes, siteCode, channels, width, blocks, dropout, 1);
+    }
+
     /** Builds the architecture; {@link GeneratorArchitecture.Options} describes the arguments. */
     public GeneratorArchitecture architecture(
             int classes, int siteCode, int channels, int width, int blocks, double dropout, double enlargement) {

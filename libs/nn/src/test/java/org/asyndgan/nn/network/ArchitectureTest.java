@@ -82,13 +82,13 @@ class ArchitectureTest {
     @Test
     void rejectsTensorsThatDoNotMatchTheDeclaration() {
         try (Network network = ExampleRefiner.SMALL.open(1)) {
-            FloatTensor image = INPUTS.get("painting");
+            FloatTensor image = INPUTS.get("draft");
             NamedTensors outputs = network.forward(INPUTS);
 
             assertThatThrownBy(() -> network.forward(image)).hasMessageContaining("by name");
-            assertThatThrownBy(() -> network.forward(NamedTensors.of("painting", image)))
-                    .hasMessageContaining("takes the inputs [painting, mask, site]");
-            assertThatThrownBy(() -> network.forward(INPUTS.with("painting", image.rows(0, 1))))
+            assertThatThrownBy(() -> network.forward(NamedTensors.of("draft", image)))
+                    .hasMessageContaining("takes the inputs [draft, mask, site]");
+            assertThatThrownBy(() -> network.forward(INPUTS.with("draft", image.rows(0, 1))))
                     .hasMessageContaining("must agree");
             assertThatThrownBy(() -> network.forward(INPUTS.with("site", FloatTensor.zeros(2, 2, 8, 8))))
                     .hasMessageContaining("[B, C, 1, 1]");

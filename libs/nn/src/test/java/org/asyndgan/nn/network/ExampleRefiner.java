@@ -13,15 +13,14 @@ import org.asyndgan.nn.layer.Conv2d.Geometry;
 /** A generator with three inputs, additive skips and two outputs, one of which is also used inside. */
 public record ExampleRefiner(GeneratorArchitecture.Options options) implements GeneratorArchitecture {
 
-    public static final ExampleRefiner SMALL = new ExampleRefiner(new Options(3, 2, 1, 4, 1, 0));
+    public static final ExampleRefiner SMALL = new ExampleRefiner(new Options(3, 2, 1, 4, 1, 0, 1));
 
     @Override
     public NamedTensors inputs(Condition condition) {
         FloatTensor mask = condition.mask();
         var random = new CounterRandom(condition.seed(), 0);
         return NamedTensors.of(
-                        "painting",
-                        FloatTensor.generate(random::uniform, 1, options.channels(), mask.dim(2), mask.dim(3)))
+                        "draft", FloatTensor.generate(random::uniform, 1, options.channels(), mask.dim(2), mask.dim(3)))
                 .with("mask", mask)
                 .with("site", condition.siteCode());
     }
@@ -29,8 +28,8 @@ public record ExampleRefiner(GeneratorArchitecture.Options options) implements G
     @Override
     public void forward(Graph graph) {
         int width = options.width();
-        Value painting = graph.input("painting", options.channels());
-        Value both = painting.concat(graph.input("mask", options.classes()));
+        Value draft = graph.input("draft", options.channels());
+        Value both = draft.concat(graph.input("mask", options.classes()));
         Value site = conv(graph.vectorInput("site", options.siteCode()), "site", width, 1, 1);
 
         Value half = conv(both, "down.0", width, 3, 2).plus(site).activate(Activation.LEAKY_RELU);
@@ -40,7 +39,7 @@ public record ExampleRefiner(GeneratorArchitecture.Options options) implements G
         Value detail = conv(half.plus(quarter.upsample()), "up", width, 3, 1);
         Value residual = conv(both.concat(detail.upsample()), "head", options.channels(), 3, 1);
         graph.output("residual", residual);
-        graph.output(IMAGE, residual.plus(painting).activate(Activation.TANH));
+        graph.output(IMAGE, residual.plus(draft).activate(Activation.TANH));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.graph.NamedTensors;
 import org.asyndgan.twin.kernel.CounterRandom;
@@ -101,20 +102,19 @@ class LossGradientTest {
     @Test
     void ofTheRefinersPenalty() {
         GeneratorArchitecture refiner = GeneratorKind.REFINER.architecture(2, 0, 2, 4, 1, 0);
-        DoubleTensor mask = DoubleTensor.of(new double[] {1, 0.25, 0, 0.75}, 1, 2, 1, 2);
-        DoubleTensor residual = logits(1, 2, 1, 2);
-        var condition = new GeneratorArchitecture.Condition(
-                mask, residual, residual, Integer::equals, DoubleTensor.zeros(0), 0);
+        DoubleTensor residual = logits(1, 2, 1, 4);
 
-        NamedTensors gradient = refiner.penaltyGradient(condition, NamedTensors.of("residual", residual));
+        NamedTensors gradient = refiner.penaltyGradient(NamedTensors.of("residual", residual));
 
-        // Class 0 is measured only in channel 0, and class 1 only in channel 1.
-        compare(residual, gradient.get("residual"), r -> {
-            double first = (r.at(0) + 0.25 * r.at(1)) / 4.25;
-            double second = 0.75 * r.at(3) / 3.75;
-            double pixels = r.at(0) * r.at(0) + 0.25 * r.at(1) * r.at(1) + 0.75 * r.at(3) * r.at(3);
-            return (first * first + second * second) / 2 + (pixels + 0.01 * r.norm() * r.norm()) / 4;
-        });
+        // The image has one row, so its eight values form four blocks of two.
+        compare(
+                residual,
+                gradient.get("residual"),
+                r -> 10
+                        * IntStream.range(0, 4)
+                                .mapToDouble(block -> Math.pow((r.at(2 * block) + r.at(2 * block + 1)) / 2, 2))
+                                .average()
+                                .orElseThrow());
     }
 
     @Test

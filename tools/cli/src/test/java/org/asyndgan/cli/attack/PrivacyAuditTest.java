@@ -10,8 +10,9 @@ import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.image.Painter;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.DraftStyle;
+import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -141,9 +142,14 @@ class PrivacyAuditTest {
 
     @Test
     void reportsEveryAttackAndFindsNothingInAnUntrainedGenerator() {
-        try (Network generator = CentralGenerator.network(RUN)) {
-            PrivacyAudit audit =
-                    PrivacyAudit.of(site(), generator, Painter.neutral(1), 0, run -> dataset(), attack -> {});
+        try (CaseRenderer generator = CaseRenderer.open(RUN.withoutDraft())) {
+            PrivacyAudit audit = PrivacyAudit.of(
+                    site(),
+                    generator,
+                    new Style(site().masks().site(), false, DraftStyle.NONE),
+                    0,
+                    run -> dataset(),
+                    attack -> {});
 
             assertThat(audit.membership()).hasSize(7);
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();

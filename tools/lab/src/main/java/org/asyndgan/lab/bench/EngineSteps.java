@@ -75,7 +75,7 @@ public class EngineSteps {
 
     private static Runnable resnet(Size size) {
         GeneratorArchitecture architecture = GeneratorKind.TRANSPOSED.architecture(
-                size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5, 1);
+                size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
         FloatTensor masks = randomTensor(1, size, size.channels());
         FloatTensor noSiteCode = FloatTensor.zeros(1, 0, 1, 1);
         List<NamedTensors> rows = IntStream.range(0, size.batch())

@@ -71,7 +71,7 @@ class ExperimentTest {
                         tuple("real-east", 4),
                         tuple("real-west", 4),
                         tuple("fedavg", 8),
-                        tuple("painted", 32),
+                        tuple("draft", 32),
                         tuple("syn-all", 32),
                         tuple("asyndgan", 32),
                         tuple("asyndgan+real-east", 36),
@@ -100,7 +100,7 @@ class ExperimentTest {
     }
 
     @Test
-    void paintsTheMasksOfTheGansDataSet() {
+    void draftsTheMasksOfTheGansDataSet() {
         TestSites.write(folder.resolve("data"), "north", 8);
         run = run.with("generator.samples", 25);
         var settings = new ExperimentSettings(
@@ -108,15 +108,15 @@ class ExperimentTest {
         var sources = new SyntheticSources(
                 settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()));
 
-        List<TrainingSample> painted = sources.synthetic(TrainingSet.PAINTED, "", observer);
+        List<TrainingSample> drafts = sources.synthetic(TrainingSet.DRAFT, "", observer);
 
-        assertThat(painted)
+        assertThat(drafts)
                 .extracting(TrainingSample::labels)
                 .hasSize(25)
                 .isEqualTo(sources.synthetic(TrainingSet.ASYNDGAN, "", observer).stream()
                         .map(TrainingSample::labels)
                         .toList());
-        for (TrainingSample sample : painted) {
+        for (TrainingSample sample : drafts) {
             FloatTensor means = sample.classMeans();
             assertThat(LabelMap.generate(16, 16, 2, p -> means.at(p) > 0 ? 1 : 0))
                     .isEqualTo(sample.labels());

@@ -154,7 +154,8 @@ class ReferenceStepTest {
                 log.of(site.id())
                         .manifests
                         .add(site.masks()
-                                .manifest("session", Participation.JOINED, CopyCheckStatus.OFF, Optional.empty()));
+                                .manifest(
+                                        "session", Participation.JOINED, CopyCheckStatus.OFF, Optional.empty(), false));
             }
             var loop = new GeneratorLoop(
                     generator,

@@ -20,6 +20,7 @@ import org.asyndgan.fixture.Momentum;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -153,8 +154,13 @@ final class TimedFederation {
 
     /** The generator's image in the site's style, with the dropout that doubles it and so dominates the training. */
     double grey(Site site) {
+        LabelMap mask = LabelMap.of(1, 1, 2, new byte[] {1});
         return generator
-                .sample(List.of(LabelMap.of(1, 1, 2, new byte[] {1})), site.id(), new long[] {1})
+                .renderer()
+                .image(
+                        GeneratorInput.withoutDraft(generator.run(), mask, site.id(), 1),
+                        mask,
+                        generator.style(site.id()))
                 .at(0);
     }
 
