@@ -13,27 +13,35 @@ import org.asyndgan.protocol.RunSettings;
 /**
  * Trains a run's U-Net by federated averaging (FedAvg, McMahan et al. 2017), in one process.
  *
- * <p>Every site takes as many steps as it would alone, and keeps its Adam moments. After every {@link #LOCAL_STEPS}
- * steps, and after the last, the weights are averaged in proportion to the sites' sample counts. Initial weights,
- * schedule and model selection are those of any other U-Net of the run. Not thread-safe.
+ * <p>The run's steps are divided equally among the sites, so that together they see as many samples as any other U-Net.
+ * Each site decays its learning rate over its own steps, and keeps its Adam moments. When all have taken
+ * {@link #LOCAL_STEPS} steps, and at the end, the weights are averaged in proportion to the sites' sample counts.
+ * Initial weights and model selection are those of any other U-Net of the run. Not thread-safe.
  */
 public final class FederatedTraining implements AutoCloseable {
 
-    /** Steps per round. It divides the validation interval. */
+    /** Steps per site and round. */
     public static final int LOCAL_STEPS = 10;
 
     private final SegmentationTraining global;
     private final List<Site> sites = new ArrayList<>();
     private final Map<String, ExchangedBytes> exchanged = new TreeMap<>();
+    private final long totalSteps;
+    private long step;
 
     /** Opens one U-Net for each site that has training samples, and one for their average. */
     public FederatedTraining(RunSettings run, SegmentationData data) {
         List<TrainingSample> all = data.training();
         global = new SegmentationTraining(run, data.validation());
         global.learnFrom(all);
+        totalSteps = run.segmentation().steps();
+        int count = data.trainingBySite().size();
         new TreeMap<>(data.trainingBySite()).forEach((name, samples) -> {
+            // The first sites take the remainder. One that has no turn at all still needs a valid schedule.
+            long steps = Math.max(1, (totalSteps + count - 1 - sites.size()) / count);
             // Sites augment independently. They can compute the initial weights from the seed, so those are not sent.
-            var local = new SegmentationTraining(run.with("seed", run.seed() ^ sites.size()), List.of());
+            var local = new SegmentationTraining(
+                    run.with("seed", run.seed() ^ sites.size()).with("segmentation.steps", steps), List.of());
             local.parameters().assign(global.parameters().values());
             local.learnFrom(samples);
             sites.add(new Site(name, local, (float) samples.size() / all.size()));
@@ -46,15 +54,12 @@ public final class FederatedTraining implements AutoCloseable {
         return Collections.nCopies(sites, each).stream().reduce(each, MemoryEstimate::plus);
     }
 
-    /** Takes one step at every site, and returns the weighted mean of their losses. */
+    /** Takes one step at the site whose turn it is, and returns its loss. */
     public double step() {
-        double loss = 0;
-        for (Site site : sites) {
-            loss += site.weight * site.training.step();
-        }
-        SegmentationTraining any = sites.get(0).training;
-        if (any.steps() % LOCAL_STEPS == 0 || any.isFinished()) {
-            global.advanceTo(any.steps(), average());
+        double loss = sites.get((int) (step % sites.size())).training.step();
+        step++;
+        if (step % ((long) LOCAL_STEPS * sites.size()) == 0 || step == totalSteps) {
+            global.advanceTo(step, average());
         }
         return loss;
     }

@@ -33,8 +33,8 @@ import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
 /**
  * Trains and scores one U-Net, using Adam and cross-entropy plus Dice loss.
  *
- * <p>All U-Nets of a run start from the same weights and take the same number of steps, so their scores differ only by
- * their training data. Samples are reshuffled in each epoch, and the same samples give bit-identical results. Images
+ * <p>All U-Nets of a run have the same schedule and, unless they are pre-trained, the same initial weights, so their
+ * scores differ only by their training data. The same samples give bit-identical results. Images
  * are [C, H, W] in [-1, 1]. Not thread-safe.
  */
 public final class SegmentationTraining implements AutoCloseable {
@@ -47,8 +47,7 @@ public final class SegmentationTraining implements AutoCloseable {
     private final Optimizer optimizer;
     private final List<TrainingSample> validation;
     private int sampleCount;
-    private Prefetcher<TrainingSample> hostPatches;
-    private Prefetcher<DevicePatch> devicePatches;
+    private List<Source> sources = List.of();
     private long step;
     private OptionalDouble validationDice = OptionalDouble.empty();
     private long bestStep;
@@ -99,53 +98,75 @@ public final class SegmentationTraining implements AutoCloseable {
         return run.uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
-    /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk, but it must be thread-safe. */
-    public void learnFrom(List<TrainingSample> all) {
-        learnFrom(List.of(), all);
+    /**
+     * Sets the training samples. The list is not copied, so it may read from disk, but it must be thread-safe.
+     *
+     * @throws IllegalArgumentException if it is empty
+     */
+    public void learnFrom(List<TrainingSample> samples) {
+        sources = List.of(source(samples));
+        sampleCount = samples.size();
     }
 
     /**
-     * Pre-trains on the synthetic samples and fine-tunes on the real ones. The share of synthetic samples falls linearly
-     * from 1 to 0 over the first half of the steps, but stays at a half if the real ones lack a class.
-     * If one list is empty, all steps use the other.
+     * Replaces {@link #learnFrom} for a pre-trained U-Net. It takes the full schedule and sees the same patches of
+     * {@code samples} as a U-Net without pre-training. If those lack a class that it was pre-trained on, each step
+     * also takes a batch of the pre-training samples, because the U-Net would otherwise forget the class.
      *
-     * @throws IllegalArgumentException if both are empty
+     * @param weights the result of training on {@code pretraining}; ignored if a snapshot has been recovered
      */
-    public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
-        if (synthetic.isEmpty() && real.isEmpty()) {
+    public void fineTune(float[] weights, List<TrainingSample> pretraining, List<TrainingSample> samples) {
+        if (step == 0) {
+            network.parameters().assign(weights);
+        }
+        Source own = source(samples);
+        Source rehearsed = source(pretraining);
+        sources = own.classes().containsAll(rehearsed.classes()) ? List.of(own) : List.of(own, rehearsed);
+        sampleCount = pretraining.size() + samples.size();
+    }
+
+    private Source source(List<TrainingSample> samples) {
+        if (samples.isEmpty()) {
             throw new IllegalArgumentException("There are no samples to train the U-Net on");
         }
-        var sequence = new TrainingSequence(run, synthetic, real);
-        sampleCount = synthetic.size() + real.size();
-        hostPatches = new Prefetcher<>(sequence::augmented, run.segmentation().batchSize());
-        devicePatches = new Prefetcher<>(sequence::forDevice, run.segmentation().batchSize());
+        var sequence = new TrainingSequence(run, samples);
+        int size = run.segmentation().batchSize();
+        return new Source(
+                sequence.classes(),
+                new Prefetcher<>(sequence::augmented, size),
+                new Prefetcher<>(sequence::forDevice, size));
     }
 
     /**
      * Takes one optimiser step.
      *
-     * @return the loss of its batch before the step
+     * @return the mean loss of its batches before the step
      * @throws CodedException ADG-603 if the training has diverged
      */
     public double step() {
         network.parameters().zeroGradients();
-        double loss = network.onDevice().map(this::learnOnDevice).orElseGet(this::learnOnHost);
+        double loss = 0;
+        for (Source source : sources) {
+            loss += network.onDevice()
+                    .map(device -> learnOnDevice(device, source))
+                    .orElseGet(() -> learnOnHost(source));
+        }
         optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
         step++;
         requireFinite(Double.isFinite(loss));
-        selectWeights();
-        return loss;
+        selectWeights(step - 1);
+        return loss / sources.size();
     }
 
-    private double learnOnDevice(DeviceTraining device) {
-        List<DevicePatch> batch = batchOf(devicePatches);
+    private double learnOnDevice(DeviceTraining device, Source source) {
+        List<DevicePatch> batch = batchOf(source.devicePatches());
         return device.learnSegmentation(
                 batch.stream().map(DevicePatch::sample).toList(),
                 batch.stream().map(DevicePatch::hosts).toList());
     }
 
-    private double learnOnHost() {
-        List<TrainingSample> batch = batchOf(hostPatches);
+    private double learnOnHost(Source source) {
+        List<TrainingSample> batch = batchOf(source.hostPatches());
         FloatTensor logits = network.forward(FloatTensor.stack(images(batch)));
         DiceCeLoss.Result loss = MarginalLoss.evaluate(
                 logits,
@@ -165,13 +186,14 @@ public final class SegmentationTraining implements AutoCloseable {
     /** Continues at a later step with weights that were trained elsewhere, and validates them like its own. */
     void advanceTo(long laterStep, float[] weights) {
         network.parameters().assign(weights);
+        long previousStep = step;
         step = laterStep;
-        selectWeights();
+        selectWeights(previousStep);
     }
 
-    private void selectWeights() {
+    private void selectWeights(long previousStep) {
         validationDice = OptionalDouble.empty();
-        if (step % VALIDATE_EVERY == 0 || isFinished()) {
+        if (step / VALIDATE_EVERY > previousStep / VALIDATE_EVERY || isFinished()) {
             keepIfBest();
         }
         if (isFinished()) {
@@ -309,6 +331,10 @@ public final class SegmentationTraining implements AutoCloseable {
     public void close() {
         network.close();
     }
+
+    /** The patches of one list of samples, which supplies one batch per step, and the classes that occur in it. */
+    private record Source(
+            List<Integer> classes, Prefetcher<TrainingSample> hostPatches, Prefetcher<DevicePatch> devicePatches) {}
 
     record UNetState(long step, long bestStep, double bestDice) {}
 }

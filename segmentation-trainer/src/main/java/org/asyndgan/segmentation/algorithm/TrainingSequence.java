@@ -1,40 +1,64 @@
 package org.asyndgan.segmentation.algorithm;
 
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.protocol.RunSettings;
 
-/** The endless sequence of patches that a U-Net is trained on. Each is a pure function of its position. Thread-safe. */
+/**
+ * The endless sequence of patches that a U-Net is trained on. Each is a pure function of its position. Thread-safe.
+ *
+ * <p>As in nnU-Net's data loader, every patch is cropped afresh, and a third of them show foreground, class first: a
+ * class is sampled uniformly, then a sample that has it, then one of its pixels. A small or rare lesion is thus sampled
+ * as often as a large organ. The other patches are cropped anywhere, from samples that are reshuffled in each epoch.
+ */
 final class TrainingSequence {
 
-    /** The part of the training after which only real samples are used. A constant mix cost sites Dice on their own patients. */
-    private static final double PRETRAINING = 0.5;
-
-    /** The share of synthetic samples that remains if only they show a class, which the U-Net would otherwise forget. */
-    private static final double REHEARSAL = 0.5;
+    private static final int FOREGROUND_EVERY = 3;
 
     private final RunSettings run;
-    private final Pool synthetic;
-    private final Pool real;
+    private final List<TrainingSample> samples;
     private final SampleAugmentation augmentation;
     private final Seed seed;
 
-    /** One list may be empty. They are not copied, and are read from several threads. */
-    TrainingSequence(RunSettings run, List<TrainingSample> synthetic, List<TrainingSample> real) {
+    /** For each foreground class that occurs, the indices of the samples that have it. */
+    private final Map<Integer, List<Integer>> samplesByClass = new TreeMap<>();
+
+    private final List<Integer> classes;
+    private long epoch = -1;
+    private int[] order = {};
+
+    /** Reads every sample once. The list must not be empty; it is not copied, and is read from several threads. */
+    TrainingSequence(RunSettings run, List<TrainingSample> samples) {
         this.run = run;
-        this.synthetic = new Pool(synthetic);
-        this.real = new Pool(real);
+        this.samples = samples;
         this.augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
         this.seed = new Seed(run.seed()).at("segmentation");
+        for (int i = 0; i < samples.size(); i++) {
+            int[] pixels = samples.get(i).labels().histogram();
+            for (int k = 1; k < pixels.length; k++) {
+                if (pixels[k] > 0) {
+                    samplesByClass
+                            .computeIfAbsent(k, first -> new ArrayList<>())
+                            .add(i);
+                }
+            }
+        }
+        this.classes = List.copyOf(samplesByClass.keySet());
+    }
+
+    /** The foreground classes that occur in the samples. */
+    List<Integer> classes() {
+        return classes;
     }
 
     TrainingSample augmented(long position) {
@@ -50,70 +74,37 @@ final class TrainingSequence {
     }
 
     private TrainingSample patch(long position, SplittableRandom random) {
-        TrainingSample sample = (isReal(position) ? real : synthetic).sample(position, random);
-        if (hasPatches()) {
-            sample = sample.cropped(
-                    Crop.around(sample.labels(), position % 3 == 0 ? 1 : 0, run.uNetPatchSize(), random));
+        TrainingSample patch;
+        if (classes.isEmpty()) {
+            patch = cropped(shuffled(position), k -> true, random);
+        } else if (position % FOREGROUND_EVERY == 0) {
+            int chosen = classes.get(random.nextInt(classes.size()));
+            List<Integer> showing = samplesByClass.get(chosen);
+            patch = cropped(showing.get(random.nextInt(showing.size())), k -> k == chosen, random);
+        } else {
+            // Foreground patches take no place in an epoch, so that it skips no sample.
+            patch = cropped(shuffled(position - position / FOREGROUND_EVERY - 1), k -> true, random);
         }
         Dihedral symmetry = run.image().symmetry().sample(random);
-        return sample.transformed(symmetry::of, symmetry::of);
+        return patch.transformed(symmetry::of, symmetry::of);
     }
 
-    private boolean hasPatches() {
-        return run.uNetPatchSize() < run.image().size();
+    /** Crops a sample around a random pixel of the given classes, unless the U-Net takes whole images. */
+    private TrainingSample cropped(int index, IntPredicate isAnchor, SplittableRandom random) {
+        TrainingSample sample = samples.get(index);
+        if (run.uNetPatchSize() == run.image().size()) {
+            return sample;
+        }
+        LabelMap anchors = sample.labels().mapped(k -> isAnchor.test(k) ? 1 : 0);
+        return sample.cropped(Crop.around(anchors, 1, run.uNetPatchSize(), random));
     }
 
-    private boolean isReal(long position) {
-        if (synthetic.samples.isEmpty() || real.samples.isEmpty()) {
-            return synthetic.samples.isEmpty();
+    private synchronized int shuffled(long position) {
+        if (position / samples.size() != epoch) {
+            epoch = position / samples.size();
+            order = seed.at("order").at(epoch).permutation(samples.size());
         }
-        double progress = (double) position
-                / run.segmentation().batchSize()
-                / run.segmentation().steps();
-        double minShare = real.classes.containsAll(synthetic.classes) ? 0 : REHEARSAL;
-        double syntheticShare = Math.max(minShare, 1 - progress / PRETRAINING);
-        return seed.at("source").at(position).random().nextDouble() >= syntheticShare;
-    }
-
-    /** Samples that are reshuffled in each epoch. */
-    private final class Pool {
-        private final List<TrainingSample> samples;
-        private final int[] withForeground;
-        private final Set<Integer> classes = new HashSet<>();
-        private long epoch = -1;
-        private int[] order = {};
-
-        Pool(List<TrainingSample> samples) {
-            this.samples = samples;
-            IntStream.Builder foreground = IntStream.builder();
-            for (int i = 0; i < samples.size(); i++) {
-                TrainingSample sample = samples.get(i);
-                int[] pixels = sample.labels().histogram();
-                IntStream.range(0, pixels.length).filter(k -> pixels[k] > 0).forEach(classes::add);
-                if (sample.hasForeground()) {
-                    foreground.add(i);
-                }
-            }
-            this.withForeground = foreground.build().toArray();
-        }
-
-        TrainingSample sample(long position, SplittableRandom random) {
-            // As in nnU-Net, a third of the samples show foreground, however rare it is.
-            if (position % 3 == 0
-                    && withForeground.length > 0
-                    && (hasPatches() || 3L * withForeground.length < samples.size())) {
-                return samples.get(withForeground[random.nextInt(withForeground.length)]);
-            }
-            return samples.get(shuffled(position));
-        }
-
-        private synchronized int shuffled(long position) {
-            if (position / samples.size() != epoch) {
-                epoch = position / samples.size();
-                order = seed.at("order").at(epoch).permutation(samples.size());
-            }
-            return order[(int) (position % samples.size())];
-        }
+        return order[(int) (position % samples.size())];
     }
 
     /** A patch, and the host of each class that is not annotated in it. */

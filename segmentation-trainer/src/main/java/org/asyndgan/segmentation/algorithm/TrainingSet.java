@@ -68,7 +68,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                         ErrorCode.UNKNOWN_TRAINING_SET,
                         "--train-on " + name + " is unknown. Choose from "
                                 + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
-                                + "; real-sites, asyndgan+real-sites and all each select several sets.");
+                                + "; all selects every set, and a name such as real-sites that of every site.");
             }
         }
         return all.stream().filter(set -> names.stream().anyMatch(set::matches)).toList();
@@ -93,9 +93,18 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     /** Returns the purely synthetic set whose samples this one uses, if any. */
     public Optional<TrainingSet> synthetic() {
         return switch (kind) {
-            case REAL_ALL, OWN, FEDAVG -> Optional.empty();
+            case REAL_ALL, OWN, FEDAVG, CONTROL -> Optional.empty();
             case PAINTED, POOLED_GAN, ASYNDGAN -> Optional.of(this);
             case BOTH -> Optional.of(ASYNDGAN);
+        };
+    }
+
+    /** Returns the set whose finished U-Net this one starts from, if any. */
+    public Optional<TrainingSet> pretraining() {
+        return switch (kind) {
+            case BOTH -> Optional.of(ASYNDGAN);
+            case CONTROL -> Optional.of(REAL_ALL);
+            default -> Optional.empty();
         };
     }
 
@@ -113,8 +122,10 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         POOLED_GAN("syn-all"),
         /** AsynDGAN's synthetic images only. */
         ASYNDGAN("asyndgan"),
-        /** AsynDGAN's images, and then a site's own. */
-        BOTH("asyndgan+real-");
+        /** A site's own images, after pre-training on AsynDGAN's. */
+        BOTH("asyndgan+real-"),
+        /** A site's own images, after pre-training on all real ones: what a perfect synthetic data set would give. */
+        CONTROL("real-all+real-");
 
         private final String prefix;
 
@@ -129,7 +140,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
         /** Whether each site has its own U-Net of this kind. */
         public boolean isPerSite() {
-            return this == OWN || this == BOTH;
+            return this == OWN || this == BOTH || this == CONTROL;
         }
     }
 }

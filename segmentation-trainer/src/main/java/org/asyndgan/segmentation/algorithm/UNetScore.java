@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
@@ -44,6 +45,7 @@ public record UNetScore(
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     public UNetScore {
+        Objects.requireNonNull(trainedOn, "the training set is missing");
         sites = Collections.unmodifiableMap(new TreeMap<>(sites));
         patients = Collections.unmodifiableMap(new TreeMap<>(patients));
     }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -34,7 +36,7 @@ import org.asyndgan.segmentation.evaluation.LineChart.Curve;
 /**
  * Trains and evaluates the U-Nets of one seed and fold.
  *
- * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in the folder;
+ * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in a folder;
  * interrupted training restarts from the beginning. Different baselines may be scored concurrently.
  */
 public final class Comparison {
@@ -43,15 +45,23 @@ public final class Comparison {
 
     private final ExperimentSettings settings;
     private final RunSettings run;
-    private final ResultFolder folder;
+    private final Function<TrainingSet, ResultFolder> folders;
     private final SegmentationData real;
     private final TestSet test;
 
-    /** Checks that these training sets fit in memory, then loads the real samples. */
-    public Comparison(ExperimentSettings settings, ResultFolder folder, List<TrainingSet> sets) {
+    /** The results of pre-training, which the sites share if they select their weights on the same samples. */
+    private final Map<Training, float[]> finishedWeights = new ConcurrentHashMap<>();
+
+    /**
+     * Checks that these training sets fit in memory, then loads the real samples.
+     *
+     * @param folders gives the folder that caches the result of a set
+     */
+    public Comparison(
+            ExperimentSettings settings, Function<TrainingSet, ResultFolder> folders, List<TrainingSet> sets) {
         this.settings = settings;
         this.run = settings.run();
-        this.folder = folder;
+        this.folders = folders;
         requireMemory(settings, sets);
         this.real = SegmentationData.load(run, settings.data().sites(), settings.sites());
         this.test = new TestSet(run, settings.data().sites(), settings.minObjectSize());
@@ -64,17 +74,20 @@ public final class Comparison {
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
         var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty());
-        return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
+        return new Comparison(settings, set -> new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 
     /**
      * Trains a U-Net on a training set and returns its score.
      *
-     * @param synthetic the set's synthetic samples; empty if it has none
-     * @param steps receives the number of each step, from 1; an exception thrown by it aborts training
+     * @param synthetic the samples of the set's {@linkplain TrainingSet#synthetic source}, the same in every call; empty
+     *     if it has none
+     * @param steps receives the number of each step, from 1, and before them those of a pre-training that is not
+     *     reused; an exception thrown by it aborts training
      */
     public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        return folder.computeIfAbsent(
+        return folders.apply(set)
+                .computeIfAbsent(
                         UNetResult.file(set, run.seed()), UNetResult.class, () -> trainUNet(set, synthetic, steps))
                 .score();
     }
@@ -86,20 +99,56 @@ public final class Comparison {
                 return evaluate(set, federation.global(), losses, federation.exchanged());
             }
         }
-        List<TrainingSample> realSamples = set.equals(TrainingSet.REAL_ALL)
-                ? real.training()
-                : LazyList.concat(set.ownSites().stream().map(real::training).toList());
+        Optional<TrainingSet> first = set.pretraining();
+        Optional<float[]> weights = first.map(source -> finishedWeights.computeIfAbsent(
+                new Training(source, validationSites(set)),
+                key -> pretrain(source, synthetic, validation(set), steps)));
         try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
-            uNet.learnFrom(synthetic, realSamples);
-            return evaluate(set, uNet, train(set, uNet::step, steps), Map.of());
+            if (weights.isPresent()) {
+                uNet.fineTune(weights.get(), samples(first.orElseThrow(), synthetic), samples(set, synthetic));
+            } else {
+                uNet.learnFrom(samples(set, synthetic));
+            }
+            Curve losses = train(set, uNet::step, steps);
+            if (set.equals(TrainingSet.ASYNDGAN) || set.equals(TrainingSet.REAL_ALL)) {
+                finishedWeights.put(
+                        new Training(set, validationSites(set)),
+                        uNet.parameters().values());
+            }
+            return evaluate(set, uNet, losses, Map.of());
         }
     }
 
-    /** The samples that select a U-Net's weights. A single site has only its own. */
+    private float[] pretrain(
+            TrainingSet source, List<TrainingSample> synthetic, List<TrainingSample> validation, LongConsumer steps) {
+        try (SegmentationTraining uNet = new SegmentationTraining(run, validation)) {
+            uNet.learnFrom(samples(source, synthetic));
+            while (!uNet.isFinished()) {
+                uNet.step();
+                steps.accept(uNet.steps());
+            }
+            return uNet.parameters().values();
+        }
+    }
+
+    /** The samples of a set, without those of its pre-training. */
+    private List<TrainingSample> samples(TrainingSet set, List<TrainingSample> synthetic) {
+        if (set.kind().isPerSite()) {
+            return LazyList.concat(set.ownSites().stream().map(real::training).toList());
+        }
+        return set.synthetic().isPresent() ? synthetic : real.training();
+    }
+
+    /** The samples that select a U-Net's weights. A single site has only its own, also in pre-training. */
     public List<TrainingSample> validation(TrainingSet set) {
-        return set.kind().isPerSite()
-                ? LazyList.concat(set.ownSites().stream().map(real::validation).toList())
-                : real.validation();
+        return LazyList.concat(
+                validationSites(set).stream().map(real::validation).toList());
+    }
+
+    private List<String> validationSites(TrainingSet set) {
+        return real.validationBySite().keySet().stream()
+                .filter(site -> !set.kind().isPerSite() || set.ownSites().contains(site))
+                .toList();
     }
 
     private Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
@@ -187,6 +236,8 @@ public final class Comparison {
                     .require();
         }
     }
+
+    private record Training(TrainingSet set, List<String> validationSites) {}
 
     /** The result of one U-Net, with {@linkplain Picture pictures} of some segmented test images. */
     public record UNetResult(

@@ -36,6 +36,9 @@ public record ExperimentSettings(
         int minObjectSize,
         Optional<Double> epsilon) {
 
+    /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
+    private static final int U_NET_METHOD = 2;
+
     /** Fails with ADG-218, ADG-622 or ADG-625 if the sites or the target do not match the data. */
     public ExperimentSettings {
         List<String> training =
@@ -98,9 +101,20 @@ public record ExperimentSettings(
 
     /** Returns the settings as text, keyed by name. Includes the engine and a hash of the data, but not the seed. */
     public Map<String, String> describe() {
-        Map<String, String> all = new TreeMap<>();
+        Map<String, String> all = describeBaselines();
         run.values().forEach((path, value) -> all.put(path, value.toString()));
         all.keySet().removeAll(Set.of("name", "seed"));
+        epsilon.ifPresent(value -> all.put("privacy-epsilon", value.toString()));
+        return all;
+    }
+
+    /** Returns the part of {@link #describe} that U-Nets on real images depend on. */
+    public Map<String, String> describeBaselines() {
+        Map<String, String> all = new TreeMap<>();
+        run.values().forEach((path, value) -> all.put(path, value.toString()));
+        all.keySet().removeIf(path -> !path.startsWith("image.") && !path.startsWith("segmentation."));
+        all.put("u-net-patch", Integer.toString(run.uNetPatchSize()));
+        all.put("u-net-method", Integer.toString(U_NET_METHOD));
         for (DatasetSummary.Site site : summary.sites()) {
             int training = sites.contains(site.name()) ? site.cases(Split.TRAIN) : 0;
             all.put(
@@ -110,8 +124,6 @@ public record ExperimentSettings(
         }
         all.put("target", target.toString());
         all.put("least-object", Integer.toString(minObjectSize));
-
-        epsilon.ifPresent(value -> all.put("privacy-epsilon", value.toString()));
         all.put("engine", Engine.describe());
         return all;
     }

@@ -89,7 +89,7 @@ public record ScoreTable(List<UNetScore> scores) {
                         "asyndgan",
                         "as a fraction of real-all",
                         "mean of single sites (" + sites.size() + ")",
-                        "sites that gain from adding it, on all patients"),
+                        "sites that gain from pre-training on it, on all patients"),
                 rows);
     }
 

@@ -30,9 +30,11 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
 
     private static final String BOTH_LEGEND =
-            " “Both” is pre-trained on the synthetic images and fine-tuned on the site’s own, or on a mix if it lacks a class.";
+            " “Both” is pre-trained on the synthetic images, and then trained like “own images”; it keeps seeing synthetic ones if the site lacks a class.";
+    private static final String CONTROL_LEGEND =
+            " “Control” is pre-trained on all real images instead, and shows what a perfect data set would give.";
     private static final String FEDAVG_LEGEND =
-            " fedavg takes all steps at each of the N sites, so it has N times the training of real-all.";
+            " fedavg divides the steps among the sites, so it sees as many samples as real-all.";
 
     /** Compares U-Nets that were scored on the same patients. Scores of the same training set come from different seeds. */
     public static Utility of(List<UNetScore> scores) {
@@ -89,7 +91,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         return UtilityVerdict.of(this);
     }
 
-    /** Returns the overall table and the table with three rows per site, unless they would be empty or trivial. */
+    /** Returns the overall table and the table of the sites, unless they would be empty or trivial. */
     public List<TextTable> tables() {
         List<TextTable> tables = new ArrayList<>();
         if (overall.stream().anyMatch(one -> !one.isOf(TrainingSet.ASYNDGAN))) {
@@ -120,6 +122,9 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             rows.add(site.row("own images", Choice::own, choice -> "-"));
             rows.add(site.row("synthetic", Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
             rows.add(site.row("both", Choice::both, choice -> choice.bothMinusOwn.text(3)));
+            if (site.hasControl()) {
+                rows.add(site.row("control", Choice::control, choice -> choice.controlMinusOwn.text(3)));
+            }
         }
         return new TextTable(
                 List.of(
@@ -143,7 +148,10 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
 
     private String legend() {
         boolean hasFedAvg = overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG));
-        return LEGEND + (sites.isEmpty() ? "" : BOTH_LEGEND) + (hasFedAvg ? FEDAVG_LEGEND : "");
+        return LEGEND
+                + (sites.isEmpty() ? "" : BOTH_LEGEND)
+                + (sites.stream().anyMatch(Site::hasControl) ? CONTROL_LEGEND : "")
+                + (hasFedAvg ? FEDAVG_LEGEND : "");
     }
 
     /** Returns one line per estimate. */
@@ -192,6 +200,10 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     /** A site's U-Nets on its own test patients, and on those of all other sites together. */
     public record Site(String name, Choice ownPatients, Choice otherPatients) {
 
+        private boolean hasControl() {
+            return ownPatients.control.exists() || otherPatients.control.exists();
+        }
+
         private List<String> row(String trainedOn, Function<Choice, Estimate> dice, Function<Choice, String> gain) {
             return List.of(
                     name + " (" + ownPatients.patients + ")",
@@ -203,14 +215,16 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         }
     }
 
-    /** The Dice on some patients if a site trains on its own images, on the synthetic ones, or on both. */
+    /** The Dice on some patients if a site trains on its own images, on the synthetic ones, on both, or as the control. */
     public record Choice(
             int patients,
             Estimate own,
             Estimate synthetic,
             Estimate both,
             Estimate syntheticMinusOwn,
-            Estimate bothMinusOwn) {
+            Estimate bothMinusOwn,
+            Estimate control,
+            Estimate controlMinusOwn) {
 
         private Map<String, Estimate> byName() {
             return new TreeMap<>(Map.of(
@@ -223,7 +237,11 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     "synthetic - own",
                     syntheticMinusOwn,
                     "both - own",
-                    bothMinusOwn));
+                    bothMinusOwn,
+                    "control",
+                    control,
+                    "control - own",
+                    controlMinusOwn));
         }
     }
 
@@ -233,13 +251,16 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             PatientBootstrap own = dice(new TrainingSet(Kind.OWN, ownSites));
             PatientBootstrap synthetic = dice(TrainingSet.ASYNDGAN);
             PatientBootstrap both = dice(new TrainingSet(Kind.BOTH, ownSites));
+            PatientBootstrap control = dice(new TrainingSet(Kind.CONTROL, ownSites));
             return new Choice(
                     count(),
                     own.estimate(),
                     synthetic.estimate(),
                     both.estimate(),
                     synthetic.minus(own).estimate(),
-                    both.minus(own).estimate());
+                    both.minus(own).estimate(),
+                    control.estimate(),
+                    control.minus(own).estimate());
         }
 
         int count() {

@@ -61,7 +61,7 @@ final class UtilityVerdict {
         }
         List<Estimate> replaced =
                 choices.stream().map(Choice::syntheticMinusOwn).toList();
-        List<Estimate> added = choices.stream()
+        List<Estimate> pretrained = choices.stream()
                 .map(Choice::bothMinusOwn)
                 .filter(Estimate::exists)
                 .toList();
@@ -71,11 +71,11 @@ final class UtilityVerdict {
                         "beat the synthetic ones",
                         "lose to the synthetic ones",
                         "tie with the synthetic ones");
-        if (added.isEmpty()) {
+        if (pretrained.isEmpty()) {
             return text + ".";
         }
-        return text + "; pre-training on the synthetic images " + outcome(added, "hurts", "helps", "changes nothing")
-                + ".";
+        return text + "; pre-training on the synthetic images "
+                + outcome(pretrained, "hurts", "helps", "changes nothing") + ".";
     }
 
     /** Counts the sites with a negative and with a positive difference, and those where it is clear. */

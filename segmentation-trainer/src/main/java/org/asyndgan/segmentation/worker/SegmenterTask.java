@@ -39,8 +39,8 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
 /**
  * Collects a run's final synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.
  *
- * <p>The first is trained on the synthetic data. If there are real training cases, a second is trained on those and a
- * third on both. Each has its own snapshots, so completed training is not repeated after a restart.
+ * <p>The first is trained on the synthetic data. If there are real training cases, a second is trained on those, and a
+ * third continues the first on them. Each has its own snapshots, so completed training is not repeated after a restart.
  */
 final class SegmenterTask implements RunTask, AutoCloseable {
 
@@ -65,6 +65,10 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private List<TrainingSample> synthetic = List.of();
     private Kind kind = ORDER.get(0);
     private SegmentationTraining training;
+
+    /** The weights of the U-Net on the synthetic data, once it is finished. */
+    private float[] pretrained = {};
+
     private SnapshotSchedule snapshots;
     private Optional<String> initialWeights;
 
@@ -180,10 +184,16 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         telemetry.scored(score);
         if (!isDone()) {
             kind = ORDER.get(scores.size());
+            float[] weights = training.parameters().values();
             training.close();
             training = new SegmentationTraining(run, real.validation());
             recover();
-            training.learnFrom(kind == Kind.BOTH ? synthetic : List.of(), real.training());
+            if (kind == Kind.OWN) {
+                pretrained = weights;
+                training.learnFrom(real.training());
+            } else {
+                training.fineTune(pretrained, synthetic, real.training());
+            }
         }
     }
 

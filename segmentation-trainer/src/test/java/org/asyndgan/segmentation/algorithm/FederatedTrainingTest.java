@@ -32,9 +32,10 @@ class FederatedTrainingTest {
             1));
 
     @Test
-    void averagesBySampleCountAfterTenStepsAndAfterTheLast() {
+    void dividesTheStepsAndAveragesBySampleCountAfterTenPerSiteAndAfterTheLast() {
         var sites = Map.of("a", List.of(sample(3)), "b", Collections.nCopies(3, sample(5)));
-        try (var federation = new FederatedTraining(RUN, new SegmentationData(sites, Map.of(), Map.of(), ""));
+        try (var federation = new FederatedTraining(
+                        RUN.with("segmentation.steps", 24), new SegmentationData(sites, Map.of(), Map.of(), ""));
                 var a = new SegmentationTraining(RUN, List.of());
                 var b = new SegmentationTraining(RUN, List.of())) {
             a.learnFrom(sites.get("a"));
@@ -42,9 +43,8 @@ class FederatedTrainingTest {
 
             for (int steps : new int[] {10, 2}) {
                 for (int i = 0; i < steps; i++) {
-                    federation.step();
-                    a.step();
-                    b.step();
+                    assertThat(federation.step()).isCloseTo(a.step(), within(1e-5));
+                    assertThat(federation.step()).isCloseTo(b.step(), within(1e-5));
                 }
                 float[] mean = a.parameters().values();
                 float[] ofB = b.parameters().values();
@@ -55,6 +55,7 @@ class FederatedTrainingTest {
                 a.parameters().assign(mean);
                 b.parameters().assign(mean);
             }
+            assertThat(federation.global().isFinished()).isTrue();
             long bytes = 2L * Float.BYTES * a.parameters().count();
             assertThat(federation.exchanged()).containsEntry("b", new ExchangedBytes(bytes, bytes, 2));
         }

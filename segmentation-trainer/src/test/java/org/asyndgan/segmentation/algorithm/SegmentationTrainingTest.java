@@ -8,9 +8,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.Momentum;
@@ -38,43 +40,79 @@ class SegmentationTrainingTest {
     private static final List<TrainingSample> MISLEADING = List.of(sample(1, 0), sample(0.9f, 0), sample(0.8f, 0));
 
     @Test
-    void showsEverySampleEquallyOften() {
-        assertThat(shown(RIGHT, List.of()))
-                .isEqualTo(shown(List.of(), RIGHT))
-                .containsExactlyInAnyOrderElementsOf(Collections.nCopies(160, List.of(1f, 0.9f, 0.8f)).stream()
-                        .flatMap(List::stream)
-                        .toList());
+    void showsEverySampleOncePerEpochBesideTheForegroundThird() {
+        List<Float> shown = shown(training -> training.learnFrom(RIGHT));
+
+        // 320 of the 480 samples are 106 whole epochs and two more.
+        List<Float> epochs = IntStream.range(0, 480)
+                .filter(i -> i % 3 != 0)
+                .mapToObj(shown::get)
+                .toList();
+        assertThat(shown).hasSize(480);
+        assertThat(LazyList.partition(epochs.subList(0, 318), 3))
+                .allSatisfy(epoch -> assertThat(epoch).containsExactlyInAnyOrder(1f, 0.9f, 0.8f));
     }
 
     @Test
-    void movesFromSyntheticToRealSamplesDuringTheFirstHalf() {
-        List<Float> shown = shown(RIGHT, List.of(sample(0.5f, 1)));
+    void fineTunesOnExactlyTheSamplesThatItSeesWithoutPretraining() {
+        List<TrainingSample> own = List.of(sample(0.5f, 1), sample(0.4f, 1));
 
-        // Of 120 samples in each of the first two quarters, 30 and 90 are expected to be real.
-        assertThat(Collections.frequency(shown.subList(0, 120), 0.5f)).isBetween(18, 42);
-        assertThat(Collections.frequency(shown.subList(120, 240), 0.5f)).isBetween(78, 102);
-        assertThat(shown.subList(240, 480)).containsOnly(0.5f);
+        assertThat(shown(training -> training.fineTune(new float[2], RIGHT, own)))
+                .isEqualTo(shown(training -> training.learnFrom(own)));
     }
 
     @Test
-    void keepsSyntheticSamplesToTheEndIfTheRealOnesLackAClass() {
-        FloatTensor image = sample(0.5f, 1).image();
-        var healthy = new TrainingSample(image, LabelMap.of(2, 2, 2, new byte[4]));
+    void fineTuningStartsFromThePretrainedWeightsUnlessItHasBegun() {
+        var training = new SegmentationTraining(RUN, List.of(), new LinearNetwork(1, 2, 0, 0), Momentum::new);
 
-        List<Float> lastQuarter = shown(RIGHT, List.of(healthy)).subList(360, 480);
+        training.fineTune(new float[] {-3, 3}, RIGHT, RIGHT);
+        assertThat(training.parameters().values()).containsExactly(-3, 3);
 
-        assertThat(Collections.frequency(lastQuarter, 0.5f)).isBetween(45, 75);
+        training.advanceTo(7, new float[] {-4, 4});
+        training.fineTune(new float[] {-3, 3}, RIGHT, RIGHT);
+        assertThat(training.parameters().values()).containsExactly(-4, 4);
+    }
+
+    @Test
+    void addsABatchOfPretrainingSamplesToEveryStepIfTheOwnOnesLackAClass() {
+        var healthy = new TrainingSample(sample(0.5f, 1).image(), LabelMap.of(2, 2, 2, new byte[4]));
+
+        List<Float> shown = shown(training -> training.fineTune(new float[2], RIGHT, List.of(healthy)));
+
+        assertThat(LazyList.partition(shown, 8))
+                .hasSize(STEPS)
+                .allMatch(step -> Collections.frequency(step, 0.5f) == 4);
     }
 
     /** Returns the brightness of each sample of a whole training, in order. */
-    private static List<Float> shown(List<TrainingSample> synthetic, List<TrainingSample> real) {
+    private static List<Float> shown(Consumer<SegmentationTraining> setSamples) {
         List<Float> shown = new ArrayList<>();
         var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
                 .forEach(row -> shown.add(input.at(row * 4))));
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
-        training.learnFrom(synthetic, real);
+        setSamples.accept(training);
         finish(training);
         return shown;
+    }
+
+    @Test
+    void samplesATinyLesionInOneSliceAsOftenAsAnOrganInAll() {
+        RunSettings run = RUN.with(Map.of("image.size", 128, "image.patch", 16, "image.labels", List.of(0, 1, 2)));
+        LabelMap organ = LabelMap.generate(128, 128, 3, p -> p < 4096 ? 1 : 0);
+        LabelMap lesion = LabelMap.generate(128, 128, 3, p -> p == 64 * 128 + 64 ? 2 : organ.at(p));
+        FloatTensor image = FloatTensor.zeros(1, 128, 128);
+        List<TrainingSample> slices = new ArrayList<>(Collections.nCopies(49, new TrainingSample(image, organ)));
+        slices.add(new TrainingSample(image, lesion));
+        var sequence = new TrainingSequence(run, slices);
+
+        List<LabelMap> withLesion = IntStream.range(0, 600)
+                .mapToObj(position -> sequence.augmented(position).labels())
+                .filter(patch -> patch.histogram()[2] > 0)
+                .toList();
+
+        // Half of 200 foreground patches, with a standard deviation of 7, in ever new positions.
+        assertThat(withLesion).hasSizeBetween(75, 125);
+        assertThat(withLesion.stream().distinct()).hasSizeGreaterThan(60);
     }
 
     @Test

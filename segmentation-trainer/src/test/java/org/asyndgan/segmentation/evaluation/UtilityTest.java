@@ -37,8 +37,9 @@ class UtilityTest {
     }
 
     @Test
-    void reportsThatFedAvgTrainsMoreOnlyIfItIsShown() {
-        assertThat(List.of(utility.markdown(), utility.html())).allMatch(text -> text.contains("N times"));
+    void explainsFedAvgOnlyIfItIsShown() {
+        assertThat(List.of(utility.markdown(), utility.html()))
+                .allMatch(text -> text.contains("fedavg divides the steps"));
         assertThat(Utility.of(List.of(uNet(TrainingSet.ASYNDGAN, 1, 1))).markdown())
                 .doesNotContain("fedavg");
     }
@@ -54,6 +55,17 @@ class UtilityTest {
                         "mercy|both|0.850|0.050|0.600|0.500");
         assertThat(utility.csv())
                 .contains("\nst-mary,own,5,both - own,-0.0200,-0.0200,-0.0200\n", "\nst-mary,others,5,own,0.2000,");
+    }
+
+    @Test
+    void showsTheControlOnlyWhereItWasTrained() {
+        var control = new TrainingSet(TrainingSet.Kind.CONTROL, List.of("mercy"));
+
+        Utility controlled = Utility.of(List.of(uNet(own("mercy"), 0.8, 0.1), uNet(control, 0.9, 0.7)));
+
+        assertThat(controlled.csv()).contains("mercy,own,5,control - own,0.1000,", "mercy,others,5,control,0.7000,");
+        assertThat(controlled.markdown()).contains("| control", "“Control” is pre-trained");
+        assertThat(utility.markdown()).doesNotContainIgnoringCase("control");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.PngFile;
@@ -20,8 +21,8 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.Drawing;
 
-/** A picture of what the networks will see: per site, some training images with all channels, each beside its mask. */
-final class ContactSheet {
+/** A picture of some images with all channels, each beside its mask, in one band per source. */
+public final class ContactSheet {
 
     private static final int COLUMNS = 3;
     private static final int ROWS_PER_SITE = 2;
@@ -31,16 +32,27 @@ final class ContactSheet {
 
     private ContactSheet() {}
 
-    /** Writes a PNG file. The sites follow each other from the top, in name order. */
+    /** Writes what the networks will see as a PNG file. The sites follow each other from the top, in name order. */
     static void write(Path file, DatasetFolder data, RunSettings run) throws IOException {
         List<SiteFolder> sites = data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
+        write(file, new LazyList<>(sites.size(), s -> samples(sites.get(s), run)), ROWS_PER_SITE, run);
+    }
+
+    /** Writes a PNG file with a band of {@code rows} rows for each list, from its least to its most foreground. */
+    public static void write(Path file, List<List<TrainingSample>> bands, int rows, RunSettings run)
+            throws IOException {
         int side = ZOOM * run.image().size();
         int wide = side * (run.isRgb() ? 1 : run.channels());
         int cell = wide + side + GAP;
-        int band = ROWS_PER_SITE * side + GAP;
-        var sheet = new BufferedImage(COLUMNS * cell, sites.size() * band, BufferedImage.TYPE_INT_RGB);
-        for (int s = 0; s < sites.size(); s++) {
-            List<TrainingSample> samples = samples(sites.get(s), run);
+        int band = rows * side + GAP;
+        var sheet = new BufferedImage(COLUMNS * cell, bands.size() * band, BufferedImage.TYPE_INT_RGB);
+        for (int s = 0; s < bands.size(); s++) {
+            List<TrainingSample> samples = EvenlySpaced.of(
+                    bands.get(s).stream()
+                            .sorted(Comparator.comparingInt(
+                                    sample -> -sample.labels().histogram()[0]))
+                            .toList(),
+                    COLUMNS * rows);
             for (int i = 0; i < samples.size(); i++) {
                 int left = i % COLUMNS * cell;
                 int top = s * band + i / COLUMNS * side;
@@ -51,7 +63,6 @@ final class ContactSheet {
         PngFile.write(file, sheet);
     }
 
-    /** Spreads the samples evenly over the range from the least to the most foreground. */
     private static List<TrainingSample> samples(SiteFolder site, RunSettings run) {
         List<CaseFiles> cases = site.cases(Split.TRAIN).isEmpty() ? site.cases() : site.cases(Split.TRAIN);
         var some = new SiteFolder(
@@ -61,12 +72,10 @@ final class ContactSheet {
                 site.description(),
                 site.skipped());
         SiteDataset images = SiteDataset.load(some, run.classTable(), run.dataset());
-        List<TrainingSample> all = Stream.concat(
+        return Stream.concat(
                         IntStream.range(0, images.trainSize()).mapToObj(i -> images.sample(i, 0)),
                         images.testSamples().stream())
-                .sorted(Comparator.comparingInt(sample -> -sample.labels().histogram()[0]))
                 .toList();
-        return EvenlySpaced.of(all, COLUMNS * ROWS_PER_SITE);
     }
 
     private static void paste(byte[] png, BufferedImage sheet, int left, int top) throws IOException {

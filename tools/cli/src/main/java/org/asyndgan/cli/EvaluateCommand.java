@@ -116,7 +116,7 @@ public final class EvaluateCommand implements Runnable {
         return List.of(
                 split,
                 "The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
-                        + " steps, so if adding images hurts, the cause may be undertraining. Repeat with --segmentation-steps "
+                        + " steps, so the scores may be far from their final values, and pre-training may help only because it adds steps. Repeat with --segmentation-steps "
                         + defaultSteps + " and another --out.");
     }
 

@@ -69,7 +69,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                 base -> DataSettings.apply(base, given, images.profile(), local.hasDifferentialPrivacy());
         RunSettings run = fitted.apply(requested);
         if (!given.containsAll(SCHEDULE)) {
-            int laterUNets = 1 + (local.baselines() ? sites : 0);
+            // The sites' U-Nets on both kinds of images share one pre-training.
+            int laterUNets = 1 + (local.baselines() ? 1 + sites : 0);
             int uNets = laterUNets
                     + (local.baselines()
                             ? TrainingSet.baselines(data.siteNames()).size()

@@ -92,7 +92,8 @@ final class Baselines implements AutoCloseable {
         if (threads.isShutdown()) {
             throw new CancellationException();
         }
-        steps.put(set.name(), step);
+        // The count starts again after pre-training, but the progress must not fall.
+        steps.merge(set.name(), step, Math::max);
     }
 
     /** Waits for the steps in progress to finish, because native code must not run while the JVM exits. */

@@ -165,7 +165,7 @@ public final class LocalRun {
             baselines.addCombined(data, samples.samples());
         }
         screen.stage("Training a U-Net on the synthetic images"
-                + (baselines.count() > 0 ? ", and one per site on those and its own" : ""));
+                + (baselines.count() > 0 ? ", and fine-tuning one per site on its own" : ""));
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
         await(read, () -> {

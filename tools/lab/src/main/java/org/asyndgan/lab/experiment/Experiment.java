@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.asyndgan.base.CodedException;
@@ -41,23 +42,26 @@ public final class Experiment {
     public static final String TRAFFIC_NOTE =
             "Traffic per training, without headers and before compression. asyndgan exchanges masks, images and gradients at one byte per element."
                     + " fedavg exchanges float32 weights every " + FederatedTraining.LOCAL_STEPS
-                    + " steps; neither is tuned for traffic.";
+                    + " steps of a site; neither is tuned for traffic.";
 
     private final List<ExperimentSettings> folds;
     private final List<Long> seeds;
     private final ResultFolder folder;
+    private final ResultFolder baselines;
 
     /**
      * Creates an experiment with one or more seeds, each of which replaces the run's seed.
      *
      * @param folds the same settings with each split of a cross-validation, or with a single split
+     * @param baselines caches the U-Nets that use only real images; may be {@code folder}
      * @throws CodedException ADG-620 if a patient has both training and test cases
      */
-    public Experiment(List<ExperimentSettings> folds, List<Long> seeds, ResultFolder folder) {
+    public Experiment(List<ExperimentSettings> folds, List<Long> seeds, ResultFolder folder, ResultFolder baselines) {
         folds.forEach(fold -> fold.data().sites().forEach(Comparison::requireDisjointPatients));
         this.folds = folds;
         this.seeds = seeds;
         this.folder = folder;
+        this.baselines = baselines;
     }
 
     /**
@@ -98,7 +102,7 @@ public final class Experiment {
 
     private void compare(List<TrainingSet> sets, long seed, int fold, ExperimentObserver observer) {
         List<TrainingSet> missing = sets.stream()
-                .filter(set -> folderOf(fold)
+                .filter(set -> folderOf(set, fold)
                         .find(UNetResult.file(set, seed), UNetResult.class)
                         .isEmpty())
                 .toList();
@@ -106,8 +110,8 @@ public final class Experiment {
             return;
         }
         RunSettings run = folds.get(fold).run().with("seed", seed);
-        Comparison comparison = new Comparison(folds.get(fold).with(run), folderOf(fold), missing);
-        var sources = new SyntheticSources(folds.get(fold).with(run), folderOf(fold), comparison.real());
+        Comparison comparison = new Comparison(folds.get(fold).with(run), set -> folderOf(set, fold), missing);
+        var sources = new SyntheticSources(folds.get(fold).with(run), ofFold(folder, fold), comparison.real());
         String trial = "seed " + seed + (folds.size() > 1 ? ", fold " + (fold + 1) : "");
         long steps = run.segmentation().steps();
         for (TrainingSet set : missing) {
@@ -123,23 +127,27 @@ public final class Experiment {
         }
     }
 
-    private ResultFolder folderOf(int fold) {
-        return folds.size() == 1 ? folder : new ResultFolder(folder.path().resolve("fold-" + (fold + 1)));
+    private ResultFolder folderOf(TrainingSet set, int fold) {
+        return ofFold(set.synthetic().isPresent() ? folder : baselines, fold);
     }
 
-    /** Reads a file of each fold that has it. */
-    private <T> List<T> results(String file, Class<T> type) {
+    private ResultFolder ofFold(ResultFolder root, int fold) {
+        return folds.size() == 1 ? root : new ResultFolder(root.path().resolve("fold-" + (fold + 1)));
+    }
+
+    /** Reads a set's file of each fold that has it. */
+    private <T> List<T> results(TrainingSet set, String file, Class<T> type) {
         return IntStream.range(0, folds.size())
                 .boxed()
-                .flatMap(fold -> folderOf(fold).find(file, type).stream())
+                .flatMap(fold -> folderOf(set, fold).find(file, type).stream())
                 .toList();
     }
 
     /** Returns the settings as text, keyed by name, with the values of the folds where they differ. */
-    public Map<String, String> describe() {
+    public Map<String, String> describe(Function<ExperimentSettings, Map<String, String>> ofFold) {
         Map<String, Set<String>> values = new TreeMap<>();
         for (ExperimentSettings fold : folds) {
-            fold.describe().forEach((name, value) -> values.computeIfAbsent(name, key -> new LinkedHashSet<>())
+            ofFold.apply(fold).forEach((name, value) -> values.computeIfAbsent(name, key -> new LinkedHashSet<>())
                     .add(value));
         }
         Map<String, String> described = new TreeMap<>(Map.of("folds", Integer.toString(folds.size())));
@@ -151,10 +159,12 @@ public final class Experiment {
     public TextTable traffic() {
         TrafficTable table = new TrafficTable();
         for (long seed : seeds) {
-            for (GanResult gan : results(GanResult.file(TrainingSet.ASYNDGAN, seed), GanResult.class)) {
+            for (GanResult gan :
+                    results(TrainingSet.ASYNDGAN, GanResult.file(TrainingSet.ASYNDGAN, seed), GanResult.class)) {
                 table.add(TrainingSet.ASYNDGAN.name(), gan.exchanged(), gan.datasetBytes());
             }
-            for (UNetResult uNet : results(UNetResult.file(TrainingSet.FEDAVG, seed), UNetResult.class)) {
+            for (UNetResult uNet :
+                    results(TrainingSet.FEDAVG, UNetResult.file(TrainingSet.FEDAVG, seed), UNetResult.class)) {
                 table.add(TrainingSet.FEDAVG.name(), uNet.exchanged(), 0);
             }
         }
@@ -168,7 +178,7 @@ public final class Experiment {
         Map<String, Curve> losses = new LinkedHashMap<>();
         for (TrainingSet set : TrainingSet.all(folds.get(0).sites())) {
             for (long seed : seeds) {
-                List<UNetResult> results = results(UNetResult.file(set, seed), UNetResult.class);
+                List<UNetResult> results = results(set, UNetResult.file(set, seed), UNetResult.class);
                 if (results.size() == folds.size()) {
                     scores.add(UNetScore.ofFolds(
                             results.stream().map(UNetResult::score).toList()));
@@ -186,7 +196,7 @@ public final class Experiment {
         Utility utility = Utility.of(table.scores());
         TextTable traffic = traffic();
         List<List<String>> described = new ArrayList<>();
-        describe().forEach((name, value) -> described.add(List.of(name, value)));
+        describe(ExperimentSettings::describe).forEach((name, value) -> described.add(List.of(name, value)));
         List<String> elements = List.of(
                 Html.verdict(utility.verdict()),
                 utility.html(),
@@ -216,7 +226,7 @@ public final class Experiment {
         Map<String, List<String>> pictures = new LinkedHashMap<>();
         List<String> charts = new ArrayList<>();
         for (long seed : seeds) {
-            folderOf(0).find(GanResult.file(gan, seed), GanResult.class).ifPresent(result -> {
+            folderOf(gan, 0).find(GanResult.file(gan, seed), GanResult.class).ifPresent(result -> {
                 pictures.put("seed " + seed + ", masks", result.masks());
                 pictures.put(
                         "seed " + seed + ", kernel distance " + TextTable.decimal(result.distance(), 4),

@@ -63,12 +63,20 @@ public final class ExperimentCommand implements Runnable {
     private Path out;
 
     @Option(
+            names = "--baselines",
+            paramLabel = "DIR",
+            description = "Folder for the U-Nets on real images, which experiments with different generator settings"
+                    + " can share (default: --out).")
+    private Optional<Path> baselines = Optional.empty();
+
+    @Option(
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), painted (no GAN),"
-                    + " syn-all (one GAN with one style for the pooled images),"
-                    + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
+            description =
+                    "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), painted (no GAN),"
+                            + " syn-all (one GAN with one style for the pooled images),"
+                            + " asyndgan, asyndgan+real-SITE, real-all+real-SITE (its control). The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(
@@ -146,11 +154,11 @@ public final class ExperimentCommand implements Runnable {
             ExperimentSettings settings = splits.get(0);
             List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
             ResultFolder folder = new ResultFolder(out);
-            Experiment experiment = new Experiment(splits, allSeeds, folder);
-            Map<String, String> described = experiment.describe();
-            described.put("label-map", labels.mapping().texts().toString());
-            described.put("tuning", Boolean.toString(tuning));
-            folder.requireSettings(described);
+            ResultFolder ofBaselines = new ResultFolder(baselines.orElse(out));
+            Experiment experiment = new Experiment(splits, allSeeds, folder, ofBaselines);
+            folder.requireSettings(withOptions(experiment.describe(ExperimentSettings::describe)));
+            ofBaselines.requireBaselineSettings(
+                    withOptions(experiment.describe(ExperimentSettings::describeBaselines)));
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
             splits.forEach(split -> Comparison.requireMemory(split, sets));
             screen.note(forecast(settings));
@@ -158,6 +166,12 @@ public final class ExperimentCommand implements Runnable {
             screen.stage("Done: " + out.resolve("report.html"));
             print(scores, experiment.traffic(), screen);
         }
+    }
+
+    private Map<String, String> withOptions(Map<String, String> described) {
+        described.put("label-map", labels.mapping().texts().toString());
+        described.put("tuning", Boolean.toString(tuning));
+        return described;
     }
 
     private static void print(ScoreTable scores, TextTable traffic, Screen screen) {
@@ -222,6 +236,6 @@ public final class ExperimentCommand implements Runnable {
                 new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1, 1, settings.realSamples());
         return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
                 + " per GAN and " + RunForecast.time(forecast.uNet(run))
-                + " per U-Net, for each seed and fold; fedavg trains one U-Net per site";
+                + " per U-Net, for each seed and fold";
     }
 }

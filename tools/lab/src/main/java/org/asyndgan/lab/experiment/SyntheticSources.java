@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.cli.ContactSheet;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
@@ -37,6 +38,8 @@ import org.asyndgan.segmentation.evaluation.TextTable;
 final class SyntheticSources {
 
     private static final int PICTURES = 6;
+    private static final int SHEET_ROWS = 5;
+    private static final int SHEET_CANDIDATES = 200;
     private static final int MAX_COMPARED = 1000;
     private static final int PRIVACY_BATCH = 8;
     private static final double PRIVACY_DELTA = 1e-5;
@@ -100,6 +103,11 @@ final class SyntheticSources {
                         .mapToLong(one -> (long) one.image.length + one.labels.length)
                         .sum());
         folder.writeJson(GanResult.file(source, run.seed()), result);
+        List<List<TrainingSample>> bands =
+                List.of(EvenlySpaced.of(real.training(), SHEET_CANDIDATES), EvenlySpaced.of(samples, SHEET_CANDIDATES));
+        folder.write(
+                "sheets/" + source.name() + "-seed" + run.seed() + ".png",
+                file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
         observer.note(source.name() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
         return stored;
     }

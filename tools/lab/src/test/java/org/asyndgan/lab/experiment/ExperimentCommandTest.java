@@ -57,6 +57,33 @@ class ExperimentCommandTest {
     }
 
     @Test
+    void sharesBaselinesBetweenGeneratorSettingsButNotBetweenUNetSchedules() throws IOException {
+        String shared = "--baselines=" + folder.resolve("real");
+        run(0, experiment(shared, "--train-on=real-all", "--segmentation-steps=1", "--steps=2"));
+        Path score = folder.resolve("real/unets/real-all-seed1.json");
+        var scoredAt = Files.getLastModifiedTime(score);
+        Files.move(folder.resolve("out"), folder.resolve("first"));
+
+        run(0, experiment(shared, "--train-on=real-all", "--segmentation-steps=1", "--steps=3"));
+
+        assertThat(Files.getLastModifiedTime(score)).isEqualTo(scoredAt);
+        assertThat(folder.resolve("out/table.csv")).content().contains("\nreal-all,1,");
+        Files.move(folder.resolve("out"), folder.resolve("second"));
+        assertThat(run(1, experiment(shared, "--segmentation-steps=2", "--steps=3")))
+                .contains("segmentation.steps was 1 and is now 2.", "another --baselines");
+    }
+
+    @Test
+    void rejectsResultsFromBeforeTheCurrentUNetMethod() throws IOException {
+        run(0, experiment("--segmentation-steps=1", "--steps=2"));
+        Path settings = folder.resolve("out/settings.json");
+        Files.writeString(settings, Files.readString(settings).replaceAll(".*u-net-method.*", ""));
+
+        assertThat(run(1, experiment("--segmentation-steps=1", "--steps=2")))
+                .contains("u-net-method was not set", "ADG-623");
+    }
+
+    @Test
     void crossValidatesAnAsyncRunOnEveryPatientOnce() throws Exception {
         run(0, experiment("--segmentation-steps=1", "--steps=4", "--mode=async", "--folds=2"));
 

@@ -75,11 +75,14 @@ class ExperimentTest {
                         tuple("syn-all", 32),
                         tuple("asyndgan", 32),
                         tuple("asyndgan+real-east", 36),
-                        tuple("asyndgan+real-west", 36));
+                        tuple("asyndgan+real-west", 36),
+                        tuple("real-all+real-east", 12),
+                        tuple("real-all+real-west", 12));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
-        assertThat(observer.stages()).hasSize(9 + 3).doesNotHaveDuplicates();
+        assertThat(observer.stages()).hasSize(11 + 3).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html")).content().contains("asyndgan+real-west", "GAN syn-all", "</html>");
-        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(10);
+        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(12);
+        assertThat(folder.resolve("a/sheets/asyndgan-seed1.png")).isNotEmptyFile();
         // A mask or image has 256 bytes, and a gradient 8 more: 4 masks and 2 gradients, 2 images, 32 samples.
         assertThat(folder.resolve("a/traffic.csv"))
                 .content()
@@ -139,6 +142,25 @@ class ExperimentTest {
 
         assertThat(run("b", 2, "real-all", "syn-all", "asyndgan")).containsAll(alone);
         assertThat(alone).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void fineTunesTheSameUNetWhetherItsPretrainingIsReusedOrRepeated() {
+        run("a", 1, "real-east", "asyndgan", "asyndgan+real-east");
+        run("b", 1, "asyndgan+real-east");
+
+        List<Double> both = losses("a", "asyndgan+real-east");
+        assertThat(both).isEqualTo(losses("b", "asyndgan+real-east")).hasSize(2);
+        // Both see the same first batch, so only their initial weights can explain the difference.
+        assertThat(both.get(0)).isNotEqualTo(losses("a", "real-east").get(0));
+    }
+
+    private List<Double> losses(String out, String set) {
+        return results(out)
+                .find("unets/" + set + "-seed1.json", Comparison.UNetResult.class)
+                .orElseThrow()
+                .losses()
+                .y();
     }
 
     @Test
@@ -224,7 +246,7 @@ class ExperimentTest {
         assertThat(TrainingSet.all(List.of("east", "west")))
                 .filteredOn(set -> comparison.validation(set).isEmpty())
                 .extracting(TrainingSet::name)
-                .containsExactly("real-east", "asyndgan+real-east");
+                .containsExactly("real-east", "asyndgan+real-east", "real-all+real-east");
     }
 
     @Test
@@ -235,7 +257,7 @@ class ExperimentTest {
         List<ExperimentSettings> folds = CrossValidation.folds(data(), 10).stream()
                 .map(fold -> new ExperimentSettings(run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon))
                 .toList();
-        Experiment experiment = new Experiment(folds, List.of(1L), results("a"));
+        Experiment experiment = new Experiment(folds, List.of(1L), results("a"), results("a"));
 
         assertThatThrownBy(() -> experiment.run(TrainingSet.baselines(List.of("east")), observer))
                 .hasMessageContainingAll("west", "ADG-214");
@@ -277,7 +299,7 @@ class ExperimentTest {
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
         var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon);
-        return new Experiment(List.of(settings), Experiment.seeds(run, seeds), results(out))
+        return new Experiment(List.of(settings), Experiment.seeds(run, seeds), results(out), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();
     }
