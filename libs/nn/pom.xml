@@ -85,6 +85,7 @@
                       <replaceregex pattern="org\.asyndgan\.nn" replace="org.asyndgan.twin" flags="g"/>
                       <replaceregex pattern="org\.asyndgan\.base(;|\.FloatTensor)" replace="org.asyndgan.twin.base\1"/>
                       <replacestring from="USE_BLOCKED_KERNEL = true" to="USE_BLOCKED_KERNEL = false"/>
+                      <replacestring from="cblas_sgemm" to="cblas_dgemm"/>
                       <replaceregex pattern="float" replace="double" flags="g"/>
                       <replaceregex pattern="Float" replace="Double" flags="g"/>
                       <replaceregex pattern="FLOAT" replace="DOUBLE" flags="g"/>

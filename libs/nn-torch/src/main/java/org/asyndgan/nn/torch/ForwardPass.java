@@ -12,16 +12,23 @@ import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Add;
 import org.asyndgan.nn.layer.AveragePool;
 import org.asyndgan.nn.layer.BinomialFilter;
+import org.asyndgan.nn.layer.ChannelMix;
 import org.asyndgan.nn.layer.Concat;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.ConvTranspose2d;
 import org.asyndgan.nn.layer.Dropout;
+import org.asyndgan.nn.layer.FilmSilu;
+import org.asyndgan.nn.layer.GlobalAveragePool;
 import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.MaxPool;
+import org.asyndgan.nn.layer.Multiply;
 import org.asyndgan.nn.layer.Noise;
 import org.asyndgan.nn.layer.Operator;
 import org.asyndgan.nn.layer.Padding;
+import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
+import org.asyndgan.nn.layer.Scale;
+import org.asyndgan.nn.layer.Slice;
 import org.asyndgan.nn.layer.Upsample;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;
@@ -53,14 +60,15 @@ final class ForwardPass {
         graph.inputs().forEach((name, value) -> tensors.put(value, inputs.get(name)));
         for (Graph.Node node : graph.nodes()) {
             List<Tensor> operands = node.operands().stream().map(tensors::get).toList();
-            tensors.put(node.result(), apply(node.operator(), operands, graph.mayOverwrite(node)));
+            tensors.put(node.result(), apply(node, operands, graph.mayOverwrite(node)));
         }
         Map<String, Tensor> outputs = new LinkedHashMap<>();
         graph.outputs().forEach((name, value) -> outputs.put(name, tensors.get(value)));
         return outputs;
     }
 
-    private Tensor apply(Operator operator, List<Tensor> operands, boolean mayOverwrite) {
+    private Tensor apply(Graph.Node node, List<Tensor> operands, boolean mayOverwrite) {
+        Operator operator = node.operator();
         Tensor x = operands.get(0);
         if (operator instanceof Conv2d conv) {
             return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
@@ -76,6 +84,22 @@ final class ForwardPass {
             return concat(x, noise(noise, x));
         } else if (operator instanceof Add) {
             return x.add(operands.get(1));
+        } else if (operator instanceof Multiply) {
+            return x.mul(operands.get(1));
+        } else if (operator instanceof Scale scale) {
+            return x.mul(new Scalar(scale.factor()));
+        } else if (operator instanceof FilmSilu) {
+            TensorVector modulation = operands.get(1).chunk(2, CHANNELS);
+            return torch.silu(modulation.get(1).addcmul(x, modulation.get(0).add(new Scalar(1.0))));
+        } else if (operator instanceof ChannelMix) {
+            Tensor matrices = operands.get(1).reshape(x.size(0), -1, x.size(CHANNELS));
+            return matrices.bmm(x.flatten(HEIGHT, WIDTH)).reshape(x.size(0), -1, x.size(HEIGHT), x.size(WIDTH));
+        } else if (operator instanceof Slice slice) {
+            return x.narrow(CHANNELS, slice.firstChannel(), node.result().channels());
+        } else if (operator instanceof PixelShuffle) {
+            return torch.pixel_shuffle(x, 2);
+        } else if (operator instanceof GlobalAveragePool) {
+            return x.mean(HEIGHT, WIDTH).reshape(x.size(0), -1, 1, 1);
         } else if (operator instanceof Concat) {
             return concat(x, operands.get(1));
         } else if (operator instanceof AveragePool) {
@@ -150,6 +174,7 @@ final class ForwardPass {
             case LEAKY_RELU, SLIGHTLY_LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(activation.slope()));
             case HARD_TANH -> torch.hardtanh_(x);
             case TANH -> torch.tanh_(x);
+            case SIGMOID -> torch.sigmoid_(x);
         };
     }
 

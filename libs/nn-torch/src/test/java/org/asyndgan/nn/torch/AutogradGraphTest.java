@@ -16,6 +16,7 @@ import org.asyndgan.nn.kernel.Initializer.Normal;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
+import org.asyndgan.nn.layer.BinaryLayer;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.ConvTranspose2d;
@@ -66,6 +67,7 @@ class AutogradGraphTest {
                                         new TestedLayer("activation " + activation, 6, x -> conv(x).activate(activation)
                                                 .activate(activation))),
                         joins(),
+                        products(),
                         resizings())
                 .flatMap(kinds -> kinds);
     }
@@ -124,8 +126,22 @@ class AutogradGraphTest {
                         .concat(x.averagePool().averagePool())));
     }
 
+    private static Stream<TestedLayer> products() {
+        return Stream.of(
+                new TestedLayer("multiplication", 4, x -> conv(x).times(x).minus(x.times(0.5f))),
+                new TestedLayer("SiLU", 4, x -> conv(x).silu()),
+                new TestedLayer("FiLM and SiLU", 4, x -> x.filmSilu(vector(x, 2 * CHANNELS))),
+                new TestedLayer("channel mix", 4, x -> x.mixChannels(vector(x, 2 * CHANNELS))));
+    }
+
+    private static Value vector(Value x, int channels) {
+        return x.conv("vector", channels, 3, 1).globalAveragePool();
+    }
+
     private static Stream<TestedLayer> resizings() {
         return Stream.of(
+                new TestedLayer("slice", 4, x -> conv(x).slice(1, 3)),
+                new TestedLayer("pixel shuffle", 4, x -> x.conv("a", 8, 3, 1).pixelShuffle()),
                 new TestedLayer("max pooling", 8, x -> conv(x).maxPool()),
                 new TestedLayer("upsampling", 4, x -> conv(x).upsample()),
                 new TestedLayer("binomial filters", 4, x -> conv(x).blur(0.5f).concat(x.highPass(2))),
@@ -167,6 +183,7 @@ class AutogradGraphTest {
                 .forEach(node -> tried.add(node.operator().getClass()));
 
         assertThat(tried)
+                .contains(BinaryLayer.class.getPermittedSubclasses())
                 .contains(Layer.class.getPermittedSubclasses())
                 .contains(LinearOperator.class.getPermittedSubclasses());
     }

@@ -16,6 +16,7 @@ import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.BatchShape;
+import org.asyndgan.nn.layer.BinaryLayer;
 import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.LinearOperator;
 import org.asyndgan.nn.layer.Signal;
@@ -55,9 +56,9 @@ public final class BoundGraph {
                 .forEach((name, value) ->
                         bound.slots.put(value, new Slot(bound.allocate(value, graph.inputShape(name, shape)))));
         for (Graph.Node node : graph.nodes()) {
-            Signal result = node.operator() instanceof Layer layer
-                    ? bound.bindLayer(layer, node)
-                    : bound.bindLinear((LinearOperator) node.operator(), node);
+            Signal result = node.operator() instanceof LinearOperator linear
+                    ? bound.bindLinear(linear, node)
+                    : bound.bindLayer(node);
             bound.slots.put(node.result(), new Slot(result));
         }
         return bound;
@@ -66,15 +67,27 @@ public final class BoundGraph {
     /** Only layers read values in the backward pass, so any other value can share the buffer of its gradient. */
     private Signal allocate(Value value, BatchShape shape) {
         FeatureMaps gradient = workspace.gradient(shape.batch(), value.channels(), shape.height(), shape.width());
-        boolean isSaved = graph.consumers(value).stream().anyMatch(node -> node.operator() instanceof Layer);
+        boolean isSaved =
+                graph.consumers(value).stream().anyMatch(node -> !(node.operator() instanceof LinearOperator));
         return new Signal(isSaved ? workspace.like(gradient) : gradient, gradient);
     }
 
-    private Signal bindLayer(Layer layer, Graph.Node node) {
-        Slot operand = slots.get(node.operands().get(0));
+    private Signal bindLayer(Graph.Node node) {
+        List<Signal> inputs = new ArrayList<>();
+        node.operands().forEach(operand -> inputs.add(inputOf(node, slots.get(operand))));
+        Stage stage = node.operator() instanceof BinaryLayer binary
+                ? binary.bind(workspace, inputs.get(0), inputs.get(1))
+                : ((Layer) node.operator()).bind(workspace, inputs.get(0));
+        stages.put(node.result(), stage);
+        forwardSteps.add(stage::forward);
+        return stage.output();
+    }
+
+    /** Returns an operand's value with a gradient buffer that the layer may replace. */
+    private Signal inputOf(Graph.Node layer, Slot operand) {
         FeatureMaps x = operand.signal.value();
         Signal input;
-        if (layer.worksInPlace() && !graph.mayOverwrite(node)) {
+        if (layer.operator().worksInPlace() && !graph.mayOverwrite(layer)) {
             Signal copy = Signal.like(workspace, x);
             forwardSteps.add(seeds -> x.writeTo(copy.value(), /* accumulates= */ false));
             input = copy;
@@ -86,10 +99,7 @@ public final class BoundGraph {
             input = operand.signal;
             operand.isWrittenByLayer = true;
         }
-        Stage stage = layer.bind(workspace, input);
-        stages.put(node.result(), stage);
-        forwardSteps.add(stage::forward);
-        return stage.output();
+        return input;
     }
 
     private Signal bindLinear(LinearOperator operator, Graph.Node node) {
@@ -152,8 +162,9 @@ public final class BoundGraph {
                 continue;
             }
             sumGradient(node.result(), outputGradients);
-            if (node.operator() instanceof Layer) {
-                stages.get(node.result()).backward(needed.containsAll(node.operands()) ? wanted.withInput() : wanted);
+            Stage stage = stages.get(node.result());
+            if (stage != null) {
+                stage.backward(Collections.disjoint(needed, node.operands()) ? wanted : wanted.withInput());
             }
         }
     }

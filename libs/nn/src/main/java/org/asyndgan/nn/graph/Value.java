@@ -6,13 +6,20 @@ import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Add;
 import org.asyndgan.nn.layer.AveragePool;
 import org.asyndgan.nn.layer.BinomialFilter;
+import org.asyndgan.nn.layer.ChannelMix;
 import org.asyndgan.nn.layer.Concat;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
+import org.asyndgan.nn.layer.FilmSilu;
+import org.asyndgan.nn.layer.GlobalAveragePool;
 import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.MaxPool;
+import org.asyndgan.nn.layer.Multiply;
+import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
+import org.asyndgan.nn.layer.Scale;
+import org.asyndgan.nn.layer.Slice;
 import org.asyndgan.nn.layer.Upsample;
 
 /**
@@ -67,11 +74,51 @@ public final class Value {
 
     /** Adds a value of the same shape, or a vector [B, C, 1, 1] at every pixel. */
     public Value plus(Value other) {
-        if (other.channels != channels) {
-            throw new IllegalArgumentException("The " + graph.name() + " adds " + other.channels + " channels to "
-                    + channels + "; the numbers must agree");
-        }
+        require(
+                other.channels == channels,
+                "adds " + other.channels + " channels to " + channels + "; the numbers must agree");
         return graph.add(new Add(), channels, this, other);
+    }
+
+    public Value minus(Value other) {
+        return plus(other.times(-1));
+    }
+
+    /** Multiplies element-wise by a value of the same shape. */
+    public Value times(Value other) {
+        require(other.channels == channels, "multiplies " + channels + " channels by " + other.channels);
+        return graph.add(new Multiply(), channels, this, other);
+    }
+
+    public Value times(float factor) {
+        return graph.add(new Scale(factor), channels, this);
+    }
+
+    /** Returns x · sigmoid x. */
+    public Value silu() {
+        return times(activate(Activation.SIGMOID));
+    }
+
+    /** Scales and shifts each map by a vector [B, 2C, 1, 1], then applies SiLU; see {@link FilmSilu}. */
+    public Value filmSilu(Value modulation) {
+        require(
+                modulation.channels == 2 * channels,
+                "modulates " + channels + " channels by " + modulation.channels + " values instead of twice as many");
+        return graph.add(new FilmSilu(), channels, this, modulation);
+    }
+
+    /** Multiplies each pixel's channels by its sample's matrix, a vector [B, O · C, 1, 1]; see {@link ChannelMix}. */
+    public Value mixChannels(Value weights) {
+        require(
+                weights.channels % channels == 0,
+                "mixes " + channels + " channels by " + weights.channels + " weights, which is not a multiple");
+        return graph.add(new ChannelMix(), weights.channels / channels, this, weights);
+    }
+
+    /** Returns channels {@code from} (inclusive) to {@code to} (exclusive). */
+    public Value slice(int from, int to) {
+        require(0 <= from && from < to && to <= channels, "takes channels " + from + " to " + to + " of " + channels);
+        return graph.add(new Slice(from), to - from, this);
     }
 
     /** Appends the channels of a value of the same height and width. */
@@ -82,6 +129,12 @@ public final class Value {
     /** Doubles height and width by nearest neighbour. */
     public Value upsample() {
         return graph.add(new Upsample(), channels, this);
+    }
+
+    /** Doubles height and width by moving four channels into each 2 × 2 block. */
+    public Value pixelShuffle() {
+        require(channels % 4 == 0, "shuffles " + channels + " channels into pixels, which is not a multiple of 4");
+        return graph.add(new PixelShuffle(), channels / 4, this);
     }
 
     /** Blurs with a 3 × 3 {@link BinomialFilter} and scales. After {@link #upsample} this is bilinear interpolation. */
@@ -102,5 +155,16 @@ public final class Value {
     /** Halves height and width by taking the maximum. */
     public Value maxPool() {
         return apply(new MaxPool());
+    }
+
+    /** Returns the mean of each map, as a vector [B, C, 1, 1]. */
+    public Value globalAveragePool() {
+        return graph.add(new GlobalAveragePool(), channels, this);
+    }
+
+    private void require(boolean isValid, String otherwise) {
+        if (!isValid) {
+            throw new IllegalArgumentException("The " + graph.name() + " " + otherwise);
+        }
     }
 }

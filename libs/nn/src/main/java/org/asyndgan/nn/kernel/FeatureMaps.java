@@ -72,6 +72,24 @@ public final class FeatureMaps {
         });
     }
 
+    /** Like {@link #copyChannels}, but adds to the target's values. */
+    public void addChannels(int from, FeatureMaps target, int to, int count) {
+        int length = count * plane();
+        ParallelFor.share(batch, (long) batch * length, (first, end) -> {
+            for (int row = first; row < end; row++) {
+                int at = (row * target.channels + to) * plane();
+                add(values, (row * channels + from) * plane(), target.values, at, length);
+            }
+        });
+    }
+
+    private static void add(float[] terms, int from, float[] sums, int at, int length) {
+        int shift = from - at;
+        for (int i = at; i < at + length; i++) {
+            sums[i] += terms[i + shift];
+        }
+    }
+
     /** Adds these maps to a target of the same shape, or replaces its values. */
     public void writeTo(FeatureMaps target, boolean accumulates) {
         if (accumulates) {

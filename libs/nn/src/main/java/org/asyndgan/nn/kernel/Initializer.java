@@ -20,6 +20,14 @@ public sealed interface Initializer {
         }
     }
 
+    /** Samples values uniformly from [−bound, bound). */
+    record Uniform(double bound) implements Initializer {
+        @Override
+        public double at(CounterRandom random, long position) {
+            return bound * (2 * random.uniform(position) - 1);
+        }
+    }
+
     record Constant(double value) implements Initializer {
 
         @Override

@@ -75,7 +75,39 @@ public enum Activation {
                 dy[i] *= 1 - y[i] * y[i];
             }
         }
+    },
+
+    /**
+     * y = 1 / (1 + e⁻ˣ), dy/dx = y · (1 − y).
+     *
+     * <p>{@code Math.exp} is not vectorised. Instead eˣ = (p / q)⁸, where p / q is the [4/4] Padé approximant at x / 8.
+     * This changes y by less than 10⁻⁸.
+     */
+    SIGMOID(0.25f) {
+        @Override
+        void forward(float[] x, int at, int length) {
+            for (int i = at; i < at + length; i++) {
+                x[i] = Math.max(-SATURATED, Math.min(SATURATED, x[i]));
+            }
+            for (int i = at; i < at + length; i++) {
+                float square = x[i] * x[i];
+                float even = 1 + square * (3 / (28f * 64) + square * (1 / (1680f * 4096)));
+                float odd = x[i] * (1 / 16f + square * (1 / (84f * 512)));
+                float p = eighthPower(even + odd);
+                x[i] = p / (p + eighthPower(even - odd));
+            }
+        }
+
+        @Override
+        void backward(float[] y, float[] dy, int at, int length) {
+            for (int i = at; i < at + length; i++) {
+                dy[i] *= y[i] * (1 - y[i]);
+            }
+        }
     };
+
+    /** The sigmoid's argument is clipped to this magnitude, beyond which y is within 3 · 10⁻⁹ of 0 or 1. */
+    private static final float SATURATED = 20;
 
     private static final float HUGE = 1e38f;
 
@@ -88,6 +120,12 @@ public enum Activation {
     /** The derivative just below x = 0. */
     public float slope() {
         return slope;
+    }
+
+    private static float eighthPower(float x) {
+        float square = x * x;
+        float fourth = square * square;
+        return fourth * fourth;
     }
 
     /** Applies the activation in place, replacing x with y. Unless overridden, it is a leaky ReLU. */

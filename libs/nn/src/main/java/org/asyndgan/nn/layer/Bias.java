@@ -8,18 +8,19 @@ import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.kernel.ParameterVector;
 
 /**
- * The optional per-channel bias of a convolution, initialised to 0.
+ * The optional per-channel bias of a convolution.
  *
  * @param parameter [O], if the convolution has a bias
  */
 record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
 
-    static Bias declare(ParameterVector parameters, String name, int outputs, boolean biased) {
-        return new Bias(
-                parameters,
-                biased
-                        ? Optional.of(parameters.declare(name + ".bias", new Initializer.Constant(0), outputs))
-                        : Optional.empty());
+    /** Returns the initialiser of a bias that starts at 0, if there is a bias. */
+    static Optional<Initializer> zeroIf(boolean biased) {
+        return biased ? Optional.of(new Initializer.Constant(0)) : Optional.empty();
+    }
+
+    static Bias declare(ParameterVector parameters, String name, int outputs, Optional<Initializer> initializer) {
+        return new Bias(parameters, initializer.map(values -> parameters.declare(name + ".bias", values, outputs)));
     }
 
     /** The bias of a channel; 0 if there is none. */

@@ -2,7 +2,6 @@ package org.asyndgan.nn.layer;
 
 import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
-import org.asyndgan.nn.kernel.ParallelFor;
 
 /** Channel concatenation y = [a, b]: [B, C, H, W] and [B, F, H, W] → [B, C + F, H, W]. */
 public record Concat() implements LinearOperator {
@@ -29,22 +28,10 @@ public record Concat() implements LinearOperator {
     @Override
     public void backward(int operand, FeatureMaps dy, FeatureMaps dx, boolean accumulates) {
         int firstChannel = operand == 0 ? 0 : dy.channels() - dx.channels();
-        if (!accumulates) {
+        if (accumulates) {
+            dy.addChannels(firstChannel, dx, 0, dx.channels());
+        } else {
             dy.copyChannels(firstChannel, dx, 0, dx.channels());
-            return;
-        }
-        int length = dx.channels() * dx.plane();
-        ParallelFor.share(dx.batch(), dx.size(), (from, to) -> {
-            for (int row = from; row < to; row++) {
-                add(dy.values(), (row * dy.channels() + firstChannel) * dy.plane(), dx.values(), row * length, length);
-            }
-        });
-    }
-
-    private static void add(float[] terms, int from, float[] sums, int at, int length) {
-        int shift = from - at;
-        for (int i = at; i < at + length; i++) {
-            sums[i] += terms[i + shift];
         }
     }
 }

@@ -28,11 +28,21 @@ public final class Conv2d implements Layer {
      * @param weights the weight initialiser; biases are 0
      */
     public Conv2d(ParameterVector parameters, String name, Geometry geometry, boolean biased, Initializer weights) {
+        this(parameters, name, geometry, weights, Bias.zeroIf(biased));
+    }
+
+    /** Declares {@code name.weight} and, if it has an initialiser, {@code name.bias}. */
+    public Conv2d(
+            ParameterVector parameters,
+            String name,
+            Geometry geometry,
+            Initializer weights,
+            Optional<Initializer> biases) {
         this.parameters = parameters;
         this.geometry = geometry;
         int k = geometry.kernel();
         this.weight = parameters.declare(name + ".weight", weights, k, k, geometry.inputs(), geometry.outputs());
-        this.bias = Bias.declare(parameters, name, geometry.outputs(), biased);
+        this.bias = Bias.declare(parameters, name, geometry.outputs(), biases);
     }
 
     public Geometry geometry() {

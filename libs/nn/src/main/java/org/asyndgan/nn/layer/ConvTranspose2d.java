@@ -36,7 +36,7 @@ public final class ConvTranspose2d implements Layer {
         this.outputs = outputs;
         this.parameters = parameters;
         this.weight = parameters.declare(name + ".weight", weights, KERNEL, KERNEL, outputs, inputs);
-        this.bias = Bias.declare(parameters, name, outputs, biased);
+        this.bias = Bias.declare(parameters, name, outputs, Bias.zeroIf(biased));
     }
 
     /** The weight, [3, 3, O, I]. */

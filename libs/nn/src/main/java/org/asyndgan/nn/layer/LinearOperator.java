@@ -4,14 +4,17 @@ import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
 
 /** A linear function without parameters. Its backward pass reads neither its operands nor its result. */
-public sealed interface LinearOperator extends Operator permits Add, AveragePool, BinomialFilter, Concat, Upsample {
+public sealed interface LinearOperator extends Operator
+        permits Add, AveragePool, BinomialFilter, Concat, GlobalAveragePool, PixelShuffle, Scale, Slice, Upsample {
 
     /**
-     * Returns the size of the result.
+     * Returns the size of the result; by default that of the first operand.
      *
      * @throws IllegalArgumentException if the operands' sizes do not fit
      */
-    BatchShape shape(List<FeatureMaps> operands);
+    default BatchShape shape(List<FeatureMaps> operands) {
+        return BatchShape.of(operands.get(0));
+    }
 
     void forward(List<FeatureMaps> operands, FeatureMaps y);
 

@@ -1,7 +1,7 @@
 package org.asyndgan.nn.layer;
 
 /** A step of a network. Every operator treats the samples of a batch independently, as DP-SGD requires. */
-public sealed interface Operator permits Layer, LinearOperator {
+public sealed interface Operator permits BinaryLayer, Layer, LinearOperator {
 
     /** Whether the result can be computed in the buffer of the first operand. */
     default boolean worksInPlace() {

@@ -20,4 +20,10 @@ public record Signal(FeatureMaps value, FeatureMaps gradient) {
     public static Signal like(Workspace workspace, FeatureMaps shape) {
         return allocate(workspace, shape.batch(), shape.channels(), shape.height(), shape.width());
     }
+
+    void requireVector(String operator) {
+        if (value.plane() != 1) {
+            throw new IllegalArgumentException(operator + " takes a vector [B, C, 1, 1], but was given " + value);
+        }
+    }
 }

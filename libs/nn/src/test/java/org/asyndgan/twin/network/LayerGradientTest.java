@@ -162,6 +162,51 @@ class LayerGradientTest {
                 3);
     }
 
+    @Test
+    void multiplication() {
+        check(x -> conv(x).times(x).minus(x.times(x)).plus(x.times(0.5f)), 4, 3);
+    }
+
+    @Test
+    void silu() {
+        check(x -> conv(x).silu(), 4, 3);
+    }
+
+    @Test
+    void globalAveragePooling() {
+        check(x -> conv(x).plus(conv(x).globalAveragePool()).plus(x.globalAveragePool()), 4, 3);
+    }
+
+    @Test
+    void filmAndSilu() {
+        check(x -> x.filmSilu(vector(x, 2 * CHANNELS)), 4, 3);
+    }
+
+    @Test
+    void aChannelMix() {
+        check(x -> x.mixChannels(vector(x, 2 * CHANNELS)), 4, 3);
+    }
+
+    @Test
+    void overlappingSlices() {
+        check(x -> x.slice(1, 3).times(x.slice(0, 2)), 4, 3);
+    }
+
+    @Test
+    void pixelShuffle() {
+        check(
+                x -> {
+                    Value y = x.conv("a", 8, 3, 1);
+                    return y.pixelShuffle().concat(y.pixelShuffle());
+                },
+                4,
+                3);
+    }
+
+    private static Value vector(Value x, int channels) {
+        return x.conv("vector", channels, 3, 1).globalAveragePool();
+    }
+
     private static Value conv(Value x) {
         return x.conv("c" + x.parameters().tensors().size(), Geometry.same(x.channels(), CHANNELS, 3), WEIGHTS);
     }
