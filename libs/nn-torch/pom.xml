@@ -73,6 +73,7 @@
               <testIncludes>
                 <include>org/asyndgan/nn/torch/**</include>
                 <include>org/asyndgan/nn/network/*.java</include>
+                <include>org/asyndgan/nn/diffusion/Denoiser*.java</include>
                 <include>org/asyndgan/discriminator/algorithm/gradient/DeviceTrainingTest.java</include>
                 <include>org/asyndgan/lab/reference/ReferenceStepTest.java</include>
                 <include>org/asyndgan/fixture/*.java</include>

@@ -1,0 +1,223 @@
+package org.asyndgan.nn.diffusion;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
+import org.asyndgan.nn.kernel.Initializer;
+import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.layer.Activation;
+import org.asyndgan.nn.layer.Conv2d;
+import org.asyndgan.nn.layer.Conv2d.Geometry;
+import org.asyndgan.nn.network.Architecture;
+
+/**
+ * A four-level U-Net without normalisation or attention that denoises a whole slice, given its mask and noise level σ.
+ *
+ * <p>It works on the residual r = x − μ, where μ is the image of class means. Per pixel it predicts a clean residual c
+ * and a weight t in (0, 1) for the noisy one: D(x) = μ + (1 − t) · 0.2 c + t · r. Run it with {@link DenoisingNetwork}.
+ *
+ * @param channels image channels, C
+ * @param classes mask channels K, including background and body
+ * @param styles entries of the site embedding; 1 at a site
+ * @param width channels of the first level
+ */
+public record Denoiser(int channels, int classes, int styles, int width) implements Architecture {
+
+    /** Height and width must be multiples of this. */
+    public static final int SIZE_MULTIPLE = 16;
+
+    static final String DENOISED = "denoised";
+
+    private static final String RESIDUAL = "residual";
+    private static final String NORMALIZED = "normalized";
+    private static final String MASK = "mask";
+    private static final String POSITION = "position";
+    private static final String LEVEL = "level";
+    private static final String STYLE = "style";
+    private static final String TRUST_OFFSET = "trustOffset";
+    private static final String MEANS = "means";
+    private static final String FREE = "free";
+
+    private static final String HEAD = "head";
+    private static final int EMBEDDING = 64;
+    private static final int FREQUENCIES = 8;
+
+    /** The assumed standard deviation of clean pixels within a class. */
+    private static final float SPREAD = 0.2f;
+
+    /** The noise level at which an untrained network gives the noisy pixel the weight ½. */
+    private static final double HALF_TRUST_SIGMA = 0.06;
+
+    public Denoiser {
+        if (channels < 1 || classes < 1 || styles < 1 || width < 1) {
+            throw new IllegalArgumentException("A denoiser needs at least 1 of each, but has " + channels
+                    + " channels, " + classes + " classes, " + styles + " styles and width " + width);
+        }
+    }
+
+    @Override
+    public String name() {
+        return "denoiser";
+    }
+
+    @Override
+    public void forward(Graph graph) {
+        Value features = graph.input(NORMALIZED, channels).concat(graph.input(MASK, classes));
+        Value level = linear(graph.vectorInput(LEVEL, 2 * FREQUENCIES), "level", EMBEDDING, 1)
+                .silu();
+        var table = new Initializer.Normal(0, 0.1);
+        Value style = graph.vectorInput(STYLE, styles)
+                .apply(new Conv2d(graph.parameters(), "style", Geometry.same(styles, EMBEDDING, 1), false, table));
+        Value embedding = style.plus(level);
+
+        Value hidden = unet(features.concat(graph.input(POSITION, 2)), embedding);
+        Value head =
+                conv(hidden, HEAD, Geometry.same(width, 8 * channels, 3), 0, 0).pixelShuffle();
+        Value mix = linear(embedding, "mix", 2 * channels * features.channels(), 0);
+        Value prediction = head.plus(features.mixChannels(mix.times(0.3f)));
+
+        Value clean = prediction.slice(0, channels).times(SPREAD);
+        Value trust = prediction
+                .slice(channels, 2 * channels)
+                .plus(graph.vectorInput(TRUST_OFFSET, channels))
+                .activate(Activation.SIGMOID);
+        Value residual =
+                graph.input(RESIDUAL, channels).minus(clean).times(trust).plus(clean);
+        graph.output(DENOISED, residual.times(graph.input(FREE, channels)).plus(graph.input(MEANS, channels)));
+    }
+
+    /** Returns {@code width} maps at half the input's size. The decoder also sees the mean of the coarsest level. */
+    private Value unet(Value input, Value embedding) {
+        int[] widths = {width, width * 3 / 2 + 4, 2 * width + 8, 2 * width + 16};
+        Deque<Value> skips = new ArrayDeque<>();
+        Value x = conv(input, "stem", Geometry.strided(input.channels(), width, 4, 2, 1), 1, 1);
+        x = block(x, "encoder.0", embedding);
+        for (int depth = 1; depth < widths.length; depth++) {
+            skips.push(x);
+            x = conv(x, "down." + (depth - 1), Geometry.strided(x.channels(), widths[depth], 2, 2, 0), 1, 1);
+            x = block(x, "encoder." + depth, embedding);
+        }
+        Value context = linear(x.globalAveragePool(), "context", EMBEDDING, 1).activate(Activation.TANH);
+        Value decoderEmbedding = context.times(0.5f).plus(embedding);
+        for (int depth = widths.length - 2; depth >= 0; depth--) {
+            x = linear(x, "up." + depth, widths[depth], 1).upsample().plus(skips.pop());
+            x = block(x, "decoder." + depth, decoderEmbedding);
+        }
+        return x;
+    }
+
+    private static Value block(Value x, String name, Value embedding) {
+        var geometry = Geometry.same(x.channels(), x.channels(), 3);
+        Value modulation = linear(embedding, name + ".modulation", 2 * x.channels(), 1);
+        Value hidden = conv(x, name + ".first", geometry, 1, 1).filmSilu(modulation);
+        return conv(hidden, name + ".second", geometry, 0.1, 1).plus(x);
+    }
+
+    private static Value linear(Value x, String name, int outputs, double gain) {
+        return conv(x, name, Geometry.same(x.channels(), outputs, 1), gain, gain);
+    }
+
+    /** With gains of 1 this is PyTorch's default initialisation, uniform in ±1 / √fan-in. */
+    private static Value conv(Value x, String name, Geometry geometry, double weightGain, double biasGain) {
+        double bound = 1 / (geometry.kernel() * Math.sqrt(geometry.inputs()));
+        var weights = new Initializer.Uniform(weightGain * bound);
+        var biases = new Initializer.Uniform(biasGain * bound);
+        return x.apply(new Conv2d(x.parameters(), name, geometry, weights, Optional.of(biases)));
+    }
+
+    /** Whether a tensor is the weight of a convolution on feature maps, other than the output layer. */
+    static boolean isInnerConvolution(Parameter tensor) {
+        return tensor.name().matches("(stem|down\\.\\d|up\\.\\d|.*\\.first|.*\\.second)\\.weight");
+    }
+
+    /** Computes the graph's inputs. */
+    NamedTensors inputs(NoisyBatch batch) {
+        FloatTensor images = batch.images();
+        int size = batch.size();
+        if (images.dim(2) % SIZE_MULTIPLE != 0 || images.dim(3) % SIZE_MULTIPLE != 0) {
+            throw new IllegalArgumentException(
+                    "The denoiser was given " + images + "; height and width must be multiples of " + SIZE_MULTIPLE);
+        }
+        float[] sigmas = batch.sigmas();
+        FloatTensor residual = images.plus(-1, batch.means());
+        FloatTensor free = free(batch);
+        return NamedTensors.of(RESIDUAL, residual)
+                .with(NORMALIZED, normalized(residual, free, sigmas))
+                .with(MASK, batch.masks())
+                .with(POSITION, position(size, images.dim(2), images.dim(3)))
+                .with(LEVEL, levelFeatures(sigmas))
+                .with(STYLE, oneHot(batch.styles()))
+                .with(TRUST_OFFSET, FloatTensor.generate(i -> trustOffset(sigmas[i / channels]), size, channels, 1, 1))
+                .with(MEANS, batch.means())
+                .with(FREE, free);
+    }
+
+    /** Returns 1 − fixed, repeated for each channel. */
+    private static FloatTensor free(NoisyBatch batch) {
+        float[] free = Diffusion.perChannel(batch.fixed(), batch.images());
+        for (int i = 0; i < free.length; i++) {
+            free[i] = 1 - free[i];
+        }
+        return FloatTensor.adopt(free, batch.images().shape());
+    }
+
+    /** Scales the residual to unit variance, and zeroes it at fixed pixels. */
+    private static FloatTensor normalized(FloatTensor residual, FloatTensor free, float[] sigmas) {
+        float[] values = residual.toArray();
+        int length = values.length / sigmas.length;
+        for (int row = 0; row < sigmas.length; row++) {
+            float scale = (float) (1 / Math.sqrt(sigmas[row] * sigmas[row] + SPREAD * SPREAD));
+            for (int i = row * length; i < (row + 1) * length; i++) {
+                values[i] *= scale * free.at(i);
+            }
+        }
+        return FloatTensor.adopt(values, residual.shape());
+    }
+
+    /** Returns each pixel's column and row, from −1 to 1, as [B, 2, H, W]. */
+    private static FloatTensor position(int batch, int height, int width) {
+        int plane = height * width;
+        float[] values = new float[batch * 2 * plane];
+        for (int column = 0; column < width; column++) {
+            values[column] = 2f * column / (width - 1) - 1;
+        }
+        for (int line = 0; line < height; line++) {
+            System.arraycopy(values, 0, values, line * width, width);
+            Arrays.fill(values, plane + line * width, plane + (line + 1) * width, 2f * line / (height - 1) - 1);
+        }
+        for (int row = 1; row < batch; row++) {
+            System.arraycopy(values, 0, values, row * 2 * plane, 2 * plane);
+        }
+        return FloatTensor.adopt(values, batch, 2, height, width);
+    }
+
+    /** Returns the sines and then the cosines of k / 6 · log σ, for k = 1 … 8. */
+    private static FloatTensor levelFeatures(float[] sigmas) {
+        float[] values = new float[sigmas.length * 2 * FREQUENCIES];
+        for (int row = 0; row < sigmas.length; row++) {
+            for (int k = 0; k < FREQUENCIES; k++) {
+                double angle = StrictMath.log(sigmas[row]) * (k + 1) / 6;
+                values[2 * row * FREQUENCIES + k] = (float) StrictMath.sin(angle);
+                values[(2 * row + 1) * FREQUENCIES + k] = (float) StrictMath.cos(angle);
+            }
+        }
+        return FloatTensor.adopt(values, sigmas.length, 2 * FREQUENCIES, 1, 1);
+    }
+
+    private FloatTensor oneHot(int[] styleOfRow) {
+        if (Arrays.stream(styleOfRow).anyMatch(style -> style < 0 || style >= styles)) {
+            throw new IllegalArgumentException("The denoiser has the styles 0 to " + (styles - 1) + ", but was given "
+                    + Arrays.toString(styleOfRow));
+        }
+        return FloatTensor.generate(i -> styleOfRow[i / styles] == i % styles ? 1 : 0, styleOfRow.length, styles, 1, 1);
+    }
+
+    private static double trustOffset(double sigma) {
+        return 1.5 * StrictMath.log(HALF_TRUST_SIGMA / sigma);
+    }
+}

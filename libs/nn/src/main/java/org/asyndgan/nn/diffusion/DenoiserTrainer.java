@@ -1,0 +1,138 @@
+package org.asyndgan.nn.diffusion;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.AdamState;
+import org.asyndgan.nn.network.Muon;
+import org.asyndgan.nn.network.Parameters;
+
+/**
+ * Optimises a denoiser with {@link Muon} for the inner convolutions and Adam for the rest, and averages its weights.
+ *
+ * <p>The gradient is clipped to norm 1. The learning rates rise linearly over the first 30 steps, and fall linearly to
+ * 0 over the last two thirds of the training. Not thread-safe.
+ */
+public final class DenoiserTrainer {
+
+    /** Muon's peak learning rate for real images. */
+    public static final double SITE_MUON_RATE = 0.015;
+
+    /** Muon's peak learning rate for the sites' answers. */
+    public static final double CENTRE_MUON_RATE = 0.01;
+
+    private static final double ADAM_RATE = 2e-3;
+    private static final AdamSettings ADAM = new AdamSettings(0.9, 0.99, 1e-8);
+    private static final double WARM_UP_STEPS = 30;
+
+    /** The average is uniform over the first 50 steps, and exponential afterwards. */
+    private static final double AVERAGED_STEPS = 50;
+
+    private static final String WEIGHTS = "weights";
+    private static final String AVERAGE = "average";
+    private static final String FIRST_MOMENT = "adam.first-moment";
+    private static final String SECOND_MOMENT = "adam.second-moment";
+    private static final String MOMENTUM = "muon.momentum";
+
+    private final Parameters parameters;
+    private final List<Parameter> innerConvolutions;
+    private final Muon muon;
+    private final Adam adam;
+    private final double muonRate;
+    private final float[] average;
+    private long steps;
+
+    /** Trains a network that stays open; the caller closes it. */
+    public DenoiserTrainer(DenoisingNetwork network, double muonRate) {
+        this.parameters = network.parameters();
+        this.innerConvolutions = parameters.layout().stream()
+                .filter(Denoiser::isInnerConvolution)
+                .toList();
+        this.muon = new Muon(parameters, innerConvolutions);
+        this.adam = new Adam(parameters, ADAM);
+        this.muonRate = muonRate;
+        this.average = parameters.values();
+    }
+
+    /**
+     * Takes one step with the network's accumulated gradient, and zeroes that gradient.
+     *
+     * @param progress the fraction of the training that was done before this step, in [0, 1]
+     * @return the gradient's norm before clipping. If it is not finite, training has diverged and nothing was changed
+     */
+    public double step(double progress) {
+        if (!(progress >= 0 && progress <= 1)) {
+            throw new IllegalArgumentException("The progress " + progress + " must be in [0, 1]");
+        }
+        float[] gradients = parameters.gradients();
+        double norm = FloatTensor.adopt(gradients, gradients.length).norm();
+        if (!Double.isFinite(norm)) {
+            return norm;
+        }
+        float clipping = (float) Math.min(1, 1 / (norm + 1e-6));
+        for (int i = 0; i < gradients.length; i++) {
+            gradients[i] *= clipping;
+        }
+        steps++;
+        double schedule = Math.min(1, Math.min(steps / WARM_UP_STEPS, 1.5 * (1 - progress)));
+        descend(gradients, schedule);
+        updateAverage();
+        parameters.zeroGradients();
+        return norm;
+    }
+
+    private void descend(float[] gradients, double schedule) {
+        float[] values = parameters.values();
+        muon.step(values, gradients, schedule * muonRate);
+        parameters.assign(values);
+        // Adam does not move weights whose gradient has always been 0.
+        innerConvolutions.forEach(
+                tensor -> Arrays.fill(gradients, tensor.offset(), tensor.offset() + tensor.size(), 0));
+        parameters.assignGradients(gradients);
+        adam.step(schedule * ADAM_RATE);
+    }
+
+    private void updateAverage() {
+        float[] latest = parameters.values();
+        float weight = (float) (1 / Math.min((double) steps, AVERAGED_STEPS));
+        for (int i = 0; i < average.length; i++) {
+            average[i] += weight * (latest[i] - average[i]);
+        }
+    }
+
+    /** The number of steps taken so far. */
+    public long steps() {
+        return steps;
+    }
+
+    /** Returns a copy of the averaged weights, to be assigned to a network for inference. */
+    public float[] averagedWeights() {
+        return average.clone();
+    }
+
+    /** Returns a copy of the weights and of all optimiser state. With {@link #steps()} it resumes training exactly. */
+    public Map<String, float[]> state() {
+        AdamState moments = adam.state();
+        return Map.of(
+                WEIGHTS, parameters.values(),
+                AVERAGE, averagedWeights(),
+                FIRST_MOMENT, moments.firstMoment(),
+                SECOND_MOMENT, moments.secondMoment(),
+                MOMENTUM, muon.momentum());
+    }
+
+    /** Restores {@link #steps()} and the tensors of {@link #state()} from a denoiser with the same settings. */
+    public void restore(long savedSteps, Function<String, float[]> tensors) {
+        parameters.assign(tensors.apply(WEIGHTS));
+        parameters.zeroGradients();
+        adam.restore(new AdamState(savedSteps, tensors.apply(FIRST_MOMENT), tensors.apply(SECOND_MOMENT)));
+        muon.restore(tensors.apply(MOMENTUM));
+        System.arraycopy(tensors.apply(AVERAGE), 0, average, 0, average.length);
+        steps = savedSteps;
+    }
+}

@@ -1,0 +1,69 @@
+package org.asyndgan.nn.diffusion;
+
+import java.util.Arrays;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Parameters;
+
+/** A {@link Denoiser} with weights, on the current engine. Not thread-safe. */
+public final class DenoisingNetwork implements AutoCloseable {
+
+    /** The weight of the squared error at high noise levels, 1 / 0.4². */
+    private static final double MIN_LEVEL_WEIGHT = 6.25;
+
+    private final Denoiser architecture;
+    private final Network network;
+
+    /** Initialises the weights from the seed. */
+    public DenoisingNetwork(Denoiser architecture, long seed) {
+        this.architecture = architecture;
+        this.network = architecture.open(seed);
+    }
+
+    /** Returns the estimate D(x) of the clean images, [B, C, H, W]; it is not clipped to [−1, 1]. */
+    public FloatTensor denoise(NoisyBatch batch) {
+        return network.forward(architecture.inputs(batch)).get(Denoiser.DENOISED);
+    }
+
+    /**
+     * Adds the gradient of the denoising loss to the parameter gradients, and returns the loss. It is the mean over all
+     * B · C · H · W elements of weight · (1 / σ² + 6.25) · (D(x) − target)².
+     *
+     * @param target [B, C, H, W], finite even where the weight is 0
+     * @param weights [B, C, H, W] or [B, 1, H, W]; see {@link Diffusion#pixelWeights}
+     */
+    public double accumulateGradients(NoisyBatch batch, FloatTensor target, FloatTensor weights) {
+        if (!Arrays.equals(target.shape(), batch.images().shape())) {
+            throw new IllegalArgumentException("The target of " + batch.images() + " images cannot be " + target);
+        }
+        float[] gradient = Diffusion.perChannel(weights, target);
+        FloatTensor denoised = denoise(batch);
+        int length = gradient.length / batch.size();
+        double loss = 0;
+        for (int row = 0; row < batch.size(); row++) {
+            double sigma = batch.sigmas()[row];
+            float levelWeight = (float) ((1 / (sigma * sigma) + MIN_LEVEL_WEIGHT) / gradient.length);
+            for (int i = row * length; i < (row + 1) * length; i++) {
+                float error = denoised.at(i) - target.at(i);
+                gradient[i] *= 2 * levelWeight * error;
+                loss += gradient[i] * error / 2;
+            }
+        }
+        network.accumulateGradients(NamedTensors.of(Denoiser.DENOISED, FloatTensor.adopt(gradient, target.shape())));
+        return loss;
+    }
+
+    public Denoiser architecture() {
+        return architecture;
+    }
+
+    public Parameters parameters() {
+        return network.parameters();
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+}

@@ -1,0 +1,268 @@
+package org.asyndgan.nn.diffusion;
+
+import java.util.Arrays;
+import java.util.random.RandomGenerator;
+import org.asyndgan.base.FloatTensor;
+
+/** The noise, the noise levels, the loss weights and the sampler of a {@link Denoiser}. */
+public final class Diffusion {
+
+    /** The usual number of sampling rounds. */
+    public static final int ROUNDS = 12;
+
+    private static final double MAX_SIGMA = 6;
+    private static final double MIN_SIGMA = 0.025;
+    private static final double RHO = 7;
+    private static final double LOG_SIGMA_MEAN = -0.8;
+    private static final double LOG_SIGMA_DEVIATION = 1.3;
+
+    /** The distance in pixels between the independent values of the smooth noise. */
+    private static final int SMOOTH_SPACING = 8;
+
+    private static final float SMOOTH_DEVIATION = 0.3f;
+    private static final float CONSTANT_DEVIATION = 0.7f * SMOOTH_DEVIATION;
+
+    private static final double CLASS_FOCUS = 0.4;
+    private static final double FREQUENCY_OFFSET = 3e-3;
+
+    private Diffusion() {}
+
+    /**
+     * Samples noise [B, C, H, W], independently per map: white noise of variance 1, plus bilinearly interpolated
+     * noise, plus a constant. Coarse structure and brightness are thus hidden at the same levels as detail.
+     */
+    public static FloatTensor noise(RandomGenerator random, int... shape) {
+        int height = shape[2];
+        int width = shape[3];
+        float[] values = new float[Math.toIntExact(FloatTensor.elements(shape))];
+        for (int start = 0; start < values.length; start += height * width) {
+            float[][] lines = smoothLines(random, height / SMOOTH_SPACING + 1, width);
+            float constant = CONSTANT_DEVIATION * (float) random.nextGaussian();
+            for (int row = 0; row < height; row++) {
+                float position = (float) row * (lines.length - 1) / Math.max(1, height - 1);
+                float[] above = lines[(int) position];
+                float[] below = lines[Math.min((int) position + 1, lines.length - 1)];
+                float fraction = position - (int) position;
+                for (int i = 0; i < width; i++) {
+                    float smooth = above[i] + fraction * (below[i] - above[i]);
+                    values[start + row * width + i] = (float) random.nextGaussian() + smooth + constant;
+                }
+            }
+        }
+        return FloatTensor.adopt(values, shape);
+    }
+
+    /** Samples the smooth noise's grid, and interpolates each of its rows so that the ends are aligned. */
+    private static float[][] smoothLines(RandomGenerator random, int count, int width) {
+        float[][] lines = new float[count][width];
+        float[] knots = new float[width / SMOOTH_SPACING + 1];
+        float step = (float) (knots.length - 1) / Math.max(1, width - 1);
+        for (float[] line : lines) {
+            for (int k = 0; k < knots.length; k++) {
+                knots[k] = SMOOTH_DEVIATION * (float) random.nextGaussian();
+            }
+            for (int i = 0; i < width; i++) {
+                int left = (int) (i * step);
+                float right = knots[Math.min(left + 1, knots.length - 1)];
+                line[i] = knots[left] + (i * step - left) * (right - knots[left]);
+            }
+        }
+        return lines;
+    }
+
+    /** Returns images + σ · noise, with one σ per sample. */
+    public static FloatTensor addNoise(FloatTensor images, float[] sigmas, FloatTensor noise) {
+        requireShape(images, noise);
+        float[] values = images.toArray();
+        int length = values.length / images.dim(0);
+        for (int row = 0; row < images.dim(0); row++) {
+            for (int i = row * length; i < (row + 1) * length; i++) {
+                values[i] += sigmas[row] * noise.at(i);
+            }
+        }
+        return FloatTensor.adopt(values, images.shape());
+    }
+
+    /**
+     * Samples the noise levels of a training batch, with log σ ~ N(−0.8, 1.3²). The levels are stratified: level i lies
+     * in the i-th of {@code batch} equally likely intervals.
+     */
+    public static float[] trainingLevels(RandomGenerator random, int batch) {
+        float[] sigmas = new float[batch];
+        for (int i = 0; i < batch; i++) {
+            double probability = (i + Math.max(1e-3, Math.min(0.999, random.nextDouble()))) / batch;
+            sigmas[i] = (float) StrictMath.exp(LOG_SIGMA_MEAN + LOG_SIGMA_DEVIATION * normalQuantile(probability));
+        }
+        return sigmas;
+    }
+
+    /** Inverts the normal distribution within 4.5 · 10⁻⁴ (Abramowitz and Stegun, formula 26.2.23). */
+    private static double normalQuantile(double probability) {
+        double t = Math.sqrt(-2 * StrictMath.log(Math.min(probability, 1 - probability)));
+        double numerator = 2.515517 + t * (0.802853 + t * 0.010328);
+        double denominator = 1 + t * (1.432788 + t * (0.189269 + t * 0.001308));
+        return Math.copySign(t - numerator / denominator, probability - 0.5);
+    }
+
+    /** Returns the noise level of each sampling round, from 6 down to 0.025 (Karras et al. 2022, with ρ = 7). */
+    public static float[] levels(int rounds) {
+        if (rounds < 2) {
+            throw new IllegalArgumentException("Sampling needs at least 2 rounds, not " + rounds);
+        }
+        double first = StrictMath.pow(MAX_SIGMA, 1 / RHO);
+        double last = StrictMath.pow(MIN_SIGMA, 1 / RHO);
+        return FloatTensor.generate(i -> StrictMath.pow(first + (last - first) * i / (rounds - 1), RHO), rounds)
+                .toArray();
+    }
+
+    /**
+     * Returns a loss weight per class, proportional to (frequency + 0.003)^−0.4, whose mean over all pixels is 1.
+     *
+     * @param pixelCounts the number of pixels of each class, not all 0
+     */
+    public static float[] classWeights(long[] pixelCounts) {
+        double total = Arrays.stream(pixelCounts).sum();
+        if (total <= 0) {
+            throw new IllegalArgumentException("Class weights need at least one pixel");
+        }
+        double[] weights = new double[pixelCounts.length];
+        double mean = 0;
+        for (int k = 0; k < weights.length; k++) {
+            double frequency = pixelCounts[k] / total;
+            weights[k] = StrictMath.pow(frequency + FREQUENCY_OFFSET, -CLASS_FOCUS);
+            mean += frequency * weights[k];
+        }
+        return FloatTensor.generate(k -> weights[k], weights.length)
+                .times(1 / mean)
+                .toArray();
+    }
+
+    /** Returns each pixel's class weight, averaged over 3 × 3 pixels with zero padding, as [B, 1, H, W]. */
+    public static FloatTensor pixelWeights(FloatTensor masks, float[] classWeights) {
+        FloatTensor weights = new ClassMeans(FloatTensor.of(classWeights, classWeights.length, 1), false).paint(masks);
+        int height = masks.dim(2);
+        int width = masks.dim(3);
+        float[] smoothed = new float[weights.size()];
+        float[] columns = new float[width + 2];
+        for (int line = 0; line < masks.dim(0) * height; line++) {
+            boolean isTop = line % height == 0;
+            boolean isBottom = line % height == height - 1;
+            for (int i = 0; i < width; i++) {
+                int at = line * width + i;
+                columns[i + 1] =
+                        (isTop ? 0 : weights.at(at - width)) + weights.at(at) + (isBottom ? 0 : weights.at(at + width));
+            }
+            for (int i = 0; i < width; i++) {
+                smoothed[line * width + i] = (columns[i] + columns[i + 1] + columns[i + 2]) / 9;
+            }
+        }
+        return FloatTensor.adopt(smoothed, weights.shape());
+    }
+
+    /**
+     * Takes one step of stochastic DPM-Solver++(2M) (Lu et al. 2022), and returns the images of the next round. The
+     * result for a sample in its last round is of no use: its final image is {@code denoised}.
+     *
+     * @param denoised D(images), clipped to [−1, 1]
+     * @param previous {@code denoised} of the round before; any finite values for a sample in round 0
+     * @param rounds each sample's current index in {@code levels}
+     * @param noise fresh {@link #noise}
+     */
+    public static FloatTensor advance(
+            FloatTensor images,
+            FloatTensor denoised,
+            FloatTensor previous,
+            float[] levels,
+            int[] rounds,
+            FloatTensor noise) {
+        requireShape(images, denoised, previous, noise);
+        float[] next = new float[images.size()];
+        int length = next.length / images.dim(0);
+        for (int row = 0; row < images.dim(0); row++) {
+            int round = rounds[row];
+            double step = logStep(levels, round);
+            float extrapolation = round == 0 ? 0 : (float) (step / logStep(levels, round - 1) / 2);
+            float kept = (float) StrictMath.exp(-2 * step);
+            float deviation = (float) (levels[round] * Math.sqrt(kept * (1 - kept)));
+            for (int i = row * length; i < (row + 1) * length; i++) {
+                float estimate = denoised.at(i) + extrapolation * (denoised.at(i) - previous.at(i));
+                next[i] = estimate + kept * (images.at(i) - estimate) + deviation * noise.at(i);
+            }
+        }
+        return FloatTensor.adopt(next, images.shape());
+    }
+
+    private static double logStep(float[] levels, int round) {
+        return round + 1 < levels.length ? StrictMath.log((double) levels[round] / levels[round + 1]) : 1;
+    }
+
+    /** Generates images [B, C, H, W] in [−1, 1] for masks [B, K, H, W], with one forward pass per noise level. */
+    public static FloatTensor sample(
+            DenoisingNetwork network,
+            FloatTensor masks,
+            int[] styles,
+            ClassMeans means,
+            float[] levels,
+            NoiseSource noise) {
+        FloatTensor denoised = means.paint(masks);
+        float[] sigmas = new float[masks.dim(0)];
+        int[] rounds = new int[sigmas.length];
+        Arrays.fill(sigmas, levels[0]);
+        FloatTensor images = addNoise(denoised, sigmas, noise.sample(0, levels[0]));
+        var conditions = new NoisyBatch(images, sigmas, masks, styles, denoised, means.fixed(masks));
+        for (int round = 0; round < levels.length; round++) {
+            Arrays.fill(sigmas, levels[round]);
+            Arrays.fill(rounds, round);
+            FloatTensor previous = denoised;
+            denoised = clip(network.denoise(conditions.with(images, sigmas)));
+            if (round + 1 < levels.length) {
+                images = advance(images, denoised, previous, levels, rounds, noise.sample(round + 1, levels[round]));
+            }
+        }
+        return denoised;
+    }
+
+    /** Clips images to [−1, 1]. */
+    public static FloatTensor clip(FloatTensor images) {
+        float[] values = images.toArray();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = Math.max(-1, Math.min(1, values[i]));
+        }
+        return FloatTensor.adopt(values, images.shape());
+    }
+
+    /** Returns a copy of maps in the images' shape; maps [B, 1, H, W] are repeated for each channel. */
+    static float[] perChannel(FloatTensor maps, FloatTensor images) {
+        if (!Arrays.equals(maps.shape(), new int[] {images.dim(0), 1, images.dim(2), images.dim(3)})) {
+            requireShape(images, maps);
+            return maps.toArray();
+        }
+        int plane = images.dim(2) * images.dim(3);
+        float[] repeated = new float[images.size()];
+        for (int map = 0; map < images.dim(0) * images.dim(1); map++) {
+            maps.copyTo(map / images.dim(1) * plane, repeated, map * plane, plane);
+        }
+        return repeated;
+    }
+
+    private static void requireShape(FloatTensor images, FloatTensor... others) {
+        for (FloatTensor other : others) {
+            if (!Arrays.equals(images.shape(), other.shape())) {
+                throw new IllegalArgumentException(other + " must have the shape of the images, " + images);
+            }
+        }
+    }
+
+    /** Supplies the sampler's noise, which a caller may correlate between the slices of a volume. */
+    @FunctionalInterface
+    public interface NoiseSource {
+
+        /**
+         * Returns {@link Diffusion#noise} in the images' shape. Called once per round, in order.
+         *
+         * @param round the round whose input receives the noise
+         * @param sigma the noise level of the round before, or of round 0 for round 0
+         */
+        FloatTensor sample(int round, double sigma);
+    }
+}

@@ -1,0 +1,81 @@
+package org.asyndgan.nn.diffusion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.network.StateDictionary;
+import org.junit.jupiter.api.Test;
+
+class DenoiserTrainerTest {
+
+    private static final Denoiser SMALL = new Denoiser(1, 1, 1, 4);
+    private static final FloatTensor ONES = FloatTensor.generate(i -> 1, 2, 1, 16, 16);
+    private static final FloatTensor STRIPES = FloatTensor.generate(i -> i % 2 - 0.5, ONES.shape());
+    private static final ClassMeans MEANS = new ClassMeans(FloatTensor.zeros(1, 1), false);
+
+    @Test
+    void resumesBitForBit() {
+        try (var original = new DenoisingNetwork(SMALL, 1);
+                var resumed = new DenoisingNetwork(SMALL, 2)) {
+            var first = new DenoiserTrainer(original, DenoiserTrainer.SITE_MUON_RATE);
+            var second = new DenoiserTrainer(resumed, DenoiserTrainer.SITE_MUON_RATE);
+            trainUntil(3, original, first);
+            second.restore(first.steps(), first.state()::get);
+
+            trainUntil(6, original, first);
+            trainUntil(6, resumed, second);
+
+            first.state()
+                    .forEach((name, tensor) ->
+                            assertThat(second.state().get(name)).as(name).isEqualTo(tensor));
+        }
+    }
+
+    @Test
+    void leavesTheWeightsAloneIfTheGradientIsNotFinite() {
+        try (var network = new DenoisingNetwork(SMALL, 1)) {
+            var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+            float[] before = network.parameters().values();
+            network.accumulateGradients(batch(0), STRIPES.times(Double.NaN), ONES);
+
+            assertThat(trainer.step(0)).isNaN();
+            assertThat(network.parameters().values()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void startsFromPyTorchsInitialisationWithASilentHead() {
+        try (var network = new DenoisingNetwork(new Denoiser(1, 2, 8, 16), 1)) {
+            Map<String, FloatTensor> weights = StateDictionary.of(network.parameters());
+
+            // Uniform in ±1 / √(9 · 16) has the deviation 1 / (12 · √3) = 0.0481.
+            assertThat(deviation(weights.get("encoder.0.first.weight"))).isCloseTo(0.0481, within(0.002));
+            assertThat(deviation(weights.get("encoder.0.second.weight"))).isCloseTo(0.00481, within(0.0002));
+            assertThat(deviation(weights.get("encoder.0.second.bias"))).isCloseTo(0.0481, within(0.02));
+            assertThat(deviation(weights.get("style.weight"))).isCloseTo(0.1, within(0.01));
+            assertThat(weights.get("head.weight").norm()).isZero();
+            assertThat(weights.get("mix.bias").norm()).isZero();
+        }
+    }
+
+    private static double deviation(FloatTensor tensor) {
+        return tensor.norm() / Math.sqrt(tensor.size());
+    }
+
+    private static void trainUntil(int steps, DenoisingNetwork network, DenoiserTrainer trainer) {
+        while (trainer.steps() < steps) {
+            network.accumulateGradients(batch(trainer.steps()), STRIPES, ONES);
+            trainer.step(0);
+        }
+    }
+
+    private static NoisyBatch batch(long seed) {
+        var random = new SplittableRandom(seed);
+        float[] sigmas = Diffusion.trainingLevels(random, 2);
+        FloatTensor noisy = Diffusion.addNoise(STRIPES, sigmas, Diffusion.noise(random, STRIPES.shape()));
+        return new NoisyBatch(noisy, sigmas, ONES, new int[2], MEANS);
+    }
+}
