@@ -118,7 +118,9 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     /** Whether this kernel is preferred for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
         boolean isSmall = (long) shape.batch() * shape.outputHeight() * shape.outputWidth() <= MAX_PADDED_PIXELS;
-        return NativeLibrary.hasBlockedConvolutions() && (shape.inputs() >= BLOCK || isSmall);
+        // ND4J's backward pass is slow for strided kernels, so padding half a block pays at any size.
+        boolean isWorthPadding = isSmall || (shape.stride().across() > 1 && shape.inputs() > BLOCK / 2);
+        return NativeLibrary.hasBlockedConvolutions() && (shape.inputs() >= BLOCK || isWorthPadding);
     }
 
     /**
