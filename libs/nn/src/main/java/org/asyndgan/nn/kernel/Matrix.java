@@ -3,11 +3,12 @@ package org.asyndgan.nn.kernel;
 import java.util.Arrays;
 import org.bytedeco.openblas.global.openblas_nolapack;
 
-/**
- * A matrix on the heap, multiplied by OpenBLAS. Both engines load and configure that library, so use this class only
- * after a network has been opened.
- */
+/** A matrix on the heap, multiplied by OpenBLAS, which both engines include. */
 public final class Matrix {
+
+    static {
+        NativeLibrary.configure();
+    }
 
     private final float[] values;
     private final int rows;

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.bytedeco.openblas.presets.openblas_nolapack;
 import org.nd4j.linalg.factory.Nd4j;
 import org.nd4j.nativeblas.NativeOps;
 import org.nd4j.nativeblas.NativeOpsHolder;
@@ -35,6 +36,8 @@ public final class NativeLibrary {
 
     /** Set to false by nn/pom.xml in the tests' double-precision copy, because oneDNN has no 64-bit kernels. */
     private static final boolean USE_BLOCKED_KERNEL = true;
+
+    private static boolean isConfigured;
 
     private NativeLibrary() {}
 
@@ -131,9 +134,38 @@ public final class NativeLibrary {
         if (OMP_THREADS.get() != threads) {
             ops.setOmpNumThreads(threads);
             Nd4j.getEnvironment().setMaxMasterThreads(threads);
+            // OpenBLAS would use every core. Beside oneDNN it multiplies only small matrices, for which one is enough.
+            openblas_nolapack.blas_set_num_threads(hasBlockedConvolutions() ? 1 : threads);
             OMP_THREADS.set(threads);
         }
         return ops;
+    }
+
+    /** Tells JavaCPP which libraries to load. It reads these properties once, before it loads the first library. */
+    static synchronized void configure() {
+        if (isConfigured) {
+            return;
+        }
+        isConfigured = true;
+        System.getProperties().putIfAbsent("org.nd4j.log.initialization", "false");
+        // Arrays are closed explicitly; by default JavaCPP would limit native memory by the heap size.
+        System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxBytes", "0");
+        System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxPhysicalBytes", "0");
+        System.getProperties().putIfAbsent(EXTENSION, BEST_BUILD);
+        Optional.ofNullable(System.getProperty(NATIVE_FOLDER)).map(Path::of).ifPresent(NativeLibrary::lookIn);
+    }
+
+    private static void lookIn(Path code) {
+        if (Files.isDirectory(code.resolve(build()))) {
+            System.getProperties().putIfAbsent("org.bytedeco.javacpp.pathsFirst", "true");
+            System.setProperty(
+                    "java.library.path",
+                    String.join(
+                            File.pathSeparator,
+                            code.resolve(build()).toString(),
+                            code.resolve("common").toString(),
+                            System.getProperty("java.library.path", "")));
+        }
     }
 
     /** Loads ND4J on first use. */
@@ -143,12 +175,7 @@ public final class NativeLibrary {
         static final boolean ON_GPU = !Nd4j.getEnvironment().isCPU();
 
         private static NativeOps load() {
-            System.getProperties().putIfAbsent("org.nd4j.log.initialization", "false");
-            // Arrays are closed explicitly; by default JavaCPP would limit native memory by the heap size.
-            System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxBytes", "0");
-            System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxPhysicalBytes", "0");
-            System.getProperties().putIfAbsent(EXTENSION, BEST_BUILD);
-            Optional.ofNullable(System.getProperty(NATIVE_FOLDER)).map(Path::of).ifPresent(Native::lookIn);
+            configure();
             boolean onCpu = Nd4j.getEnvironment().isCPU();
             NativeOps ops = NativeOpsHolder.getInstance().getDeviceNativeOps();
             if (!onCpu) {
@@ -164,19 +191,6 @@ public final class NativeLibrary {
                 if (error.isPresent()) {
                     throw new CodedException(ErrorCode.GPU_UNSUPPORTED, error.get());
                 }
-            }
-        }
-
-        private static void lookIn(Path code) {
-            if (Files.isDirectory(code.resolve(build()))) {
-                System.getProperties().putIfAbsent("org.bytedeco.javacpp.pathsFirst", "true");
-                System.setProperty(
-                        "java.library.path",
-                        String.join(
-                                File.pathSeparator,
-                                code.resolve(build()).toString(),
-                                code.resolve("common").toString(),
-                                System.getProperty("java.library.path", "")));
             }
         }
     }
