@@ -8,6 +8,7 @@ import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
+import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 
@@ -18,7 +19,7 @@ record HostBatch(Network network, DiscriminatorLoss loss, DiscriminatorInput inp
     static DiscriminatorBatch unlessOnDevice(
             RunSettings run, Network network, DiscriminatorLoss loss, List<AugmentedSample> samples) {
         return network.onDevice()
-                .flatMap(device -> device.discriminatorBatch(
+                .map(device -> device.discriminatorBatch(
                         samples.stream().map(AugmentedSample::forDevice).toList(), loss))
                 .orElseGet(() -> new HostBatch(network, loss, new DiscriminatorInput(run, samples)));
     }
@@ -26,7 +27,7 @@ record HostBatch(Network network, DiscriminatorLoss loss, DiscriminatorInput inp
     @Override
     public HalfLoss learn(boolean isReal) {
         NamedTensors logits = network.forward(input.tensors());
-        DiscriminatorLoss.Result result = loss.ofDiscriminator(logits, input.masks(), isReal);
+        Loss.Result result = loss.ofDiscriminator(logits, input.masks(), isReal);
         network.accumulateGradients(result.gradient().times(0.5));
         return new HalfLoss(result.value(), loss.realness(logits, input.masks()));
     }
@@ -39,7 +40,7 @@ record HostBatch(Network network, DiscriminatorLoss loss, DiscriminatorInput inp
         for (int row = 0; row < logits.batch(); row++) {
             NamedTensors own = logits.rows(row, row + 1);
             FloatTensor mask = input.masks().rows(row, row + 1);
-            DiscriminatorLoss.Result result = loss.ofDiscriminator(own, mask, true);
+            Loss.Result result = loss.ofDiscriminator(own, mask, true);
             gradients.add(result.gradient());
             losses.add(new HalfLoss(result.value(), loss.realness(own, mask)));
         }
@@ -49,7 +50,7 @@ record HostBatch(Network network, DiscriminatorLoss loss, DiscriminatorInput inp
 
     @Override
     public GeneratorLoss generatorLoss() {
-        DiscriminatorLoss.Result result = loss.ofGenerator(network.forward(input.tensors()), input.masks());
+        Loss.Result result = loss.ofGenerator(network.forward(input.tensors()), input.masks());
         return new GeneratorLoss(result.value(), input.imageGradient(network, result.gradient()));
     }
 }

@@ -24,7 +24,7 @@ import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -268,7 +268,7 @@ class DpSgdStepTest {
         FloatTensor x = row(example.labels().oneHot());
         NamedTensors logits = network.forward(NamedTensors.of(
                 DiscriminatorBatch.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(example.image()))));
-        DiscriminatorLoss.Result result = LOSS.ofDiscriminator(logits, x, true);
+        Loss.Result result = LOSS.ofDiscriminator(logits, x, true);
         network.parameters().zeroGradients();
         network.accumulateGradients(result.gradient());
         return network.parameters().gradients();

@@ -10,13 +10,17 @@ import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Add;
+import org.asyndgan.nn.layer.Affine;
 import org.asyndgan.nn.layer.AveragePool;
+import org.asyndgan.nn.layer.BatchSum;
 import org.asyndgan.nn.layer.BinomialFilter;
 import org.asyndgan.nn.layer.ChannelMix;
 import org.asyndgan.nn.layer.Concat;
+import org.asyndgan.nn.layer.Constant;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.ConvTranspose2d;
 import org.asyndgan.nn.layer.Dropout;
+import org.asyndgan.nn.layer.Elementwise;
 import org.asyndgan.nn.layer.FilmSilu;
 import org.asyndgan.nn.layer.GlobalAveragePool;
 import org.asyndgan.nn.layer.InstanceNorm;
@@ -27,8 +31,8 @@ import org.asyndgan.nn.layer.Operator;
 import org.asyndgan.nn.layer.Padding;
 import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.Scale;
 import org.asyndgan.nn.layer.Slice;
+import org.asyndgan.nn.layer.Softmax;
 import org.asyndgan.nn.layer.Upsample;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;
@@ -69,6 +73,9 @@ final class ForwardPass {
 
     private Tensor apply(Graph.Node node, List<Tensor> operands, boolean mayOverwrite) {
         Operator operator = node.operator();
+        if (operator instanceof Constant constant) {
+            return libtorch.upload(constant.tensor());
+        }
         Tensor x = operands.get(0);
         if (operator instanceof Conv2d conv) {
             return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
@@ -86,8 +93,18 @@ final class ForwardPass {
             return x.add(operands.get(1));
         } else if (operator instanceof Multiply) {
             return x.mul(operands.get(1));
-        } else if (operator instanceof Scale scale) {
-            return x.mul(new Scalar(scale.factor()));
+        } else if (operator instanceof Affine affine) {
+            return x.mul(new Scalar(affine.factor())).add(new Scalar(affine.offset()));
+        } else if (operator instanceof Elementwise elementwise) {
+            return switch (elementwise.kind()) {
+                case LOG -> x.log();
+                case RECIPROCAL -> x.reciprocal();
+                case SOFTPLUS -> torch.softplus(x);
+            };
+        } else if (operator instanceof Softmax) {
+            return x.softmax(CHANNELS);
+        } else if (operator instanceof BatchSum) {
+            return (node.result().channels() == 1 ? x.sum() : x.sum(0, HEIGHT, WIDTH)).reshape(1, -1, 1, 1);
         } else if (operator instanceof FilmSilu) {
             TensorVector modulation = operands.get(1).chunk(2, CHANNELS);
             return torch.silu(modulation.get(1).addcmul(x, modulation.get(0).add(new Scalar(1.0))));

@@ -238,10 +238,14 @@ final class Libtorch {
     }
 
     FloatTensor downloadShaped(Tensor values) {
+        return FloatTensor.adopt(download(values), shape(values));
+    }
+
+    static int[] shape(Tensor values) {
         int[] shape = new int[Math.toIntExact(values.dim())];
         for (int axis = 0; axis < shape.length; axis++) {
             shape[axis] = Math.toIntExact(values.size(axis));
         }
-        return FloatTensor.adopt(download(values), shape);
+        return shape;
     }
 }

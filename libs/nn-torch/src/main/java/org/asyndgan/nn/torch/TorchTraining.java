@@ -1,24 +1,21 @@
 package org.asyndgan.nn.torch;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
-import org.asyndgan.nn.loss.PatchLoss;
-import org.asyndgan.nn.loss.ProjectionLoss;
+import org.asyndgan.nn.loss.Loss;
+import org.asyndgan.nn.loss.MarginalLoss;
 import org.bytedeco.pytorch.BoolOptional;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;
@@ -39,14 +36,8 @@ final class TorchTraining implements DeviceTraining {
     }
 
     @Override
-    public Optional<DiscriminatorBatch> discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss) {
-        if (loss instanceof ProjectionLoss projection) {
-            return Optional.of(new Batch(samples, projection.adversarial(), Optional.of(projection.classWeights())));
-        }
-        if (loss instanceof PatchLoss patch) {
-            return Optional.of(new Batch(samples, patch.loss(), Optional.empty()));
-        }
-        return Optional.empty();
+    public DiscriminatorBatch discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss) {
+        return new Batch(samples, loss);
     }
 
     @Override
@@ -56,28 +47,12 @@ final class TorchTraining implements DeviceTraining {
                 /* needsGradient= */ false,
                 rows -> {
                     String input = network.inputs().keySet().iterator().next();
-                    Tensor logits = forward(Map.of(input, stack(rows, TorchSample::image)))
-                            .values()
-                            .iterator()
-                            .next();
-                    Tensor targets = stack(rows, TorchSample::oneHot);
-                    Tensor loss = TorchLosses.marginal(
-                            logits.flatten(2, 3),
-                            targets.flatten(2, 3),
-                            merges(hosts, samples.get(0).classes()));
+                    Map<String, Tensor> tensors =
+                            forward(Map.of(input, stack(rows, TorchSample::image)), stack(rows, TorchSample::oneHot));
+                    Tensor loss = evaluate(new MarginalLoss(hosts), tensors);
                     accumulateGradients(loss);
                     return loss.item_double();
                 });
-    }
-
-    private Tensor merges(List<Map<Integer, Integer>> hosts, int classes) {
-        float[] merges = new float[hosts.size() * classes * classes];
-        for (int row = 0; row < hosts.size(); row++) {
-            for (int k = 0; k < classes; k++) {
-                merges[(row * classes + hosts.get(row).getOrDefault(k, k)) * classes + k] = 1;
-            }
-        }
-        return libtorch.upload(merges, hosts.size(), classes, classes);
     }
 
     private <T> T pass(List<DeviceSample> samples, boolean needsGradient, Function<List<TorchSample>, T> work) {
@@ -94,8 +69,21 @@ final class TorchTraining implements DeviceTraining {
         }
     }
 
-    private Map<String, Tensor> forward(Map<String, Tensor> inputs) {
-        return new ForwardPass(libtorch, weights, new long[0]).run(network, inputs);
+    /** Runs the network, and returns the inputs of a loss: the network's outputs and the target. */
+    private Map<String, Tensor> forward(Map<String, Tensor> inputs, Tensor target) {
+        Map<String, Tensor> tensors = new LinkedHashMap<>(run(network, inputs));
+        tensors.put(Loss.TARGET, target);
+        return tensors;
+    }
+
+    private Tensor evaluate(Loss loss, Map<String, Tensor> tensors) {
+        Map<String, int[]> shapes = new LinkedHashMap<>();
+        tensors.forEach((name, tensor) -> shapes.put(name, Libtorch.shape(tensor)));
+        return run(loss.trace(shapes), tensors).get(Loss.VALUE);
+    }
+
+    private Map<String, Tensor> run(Graph graph, Map<String, Tensor> inputs) {
+        return new ForwardPass(libtorch, weights, new long[0]).run(graph, inputs);
     }
 
     private void accumulateGradients(Tensor loss) {
@@ -110,21 +98,14 @@ final class TorchTraining implements DeviceTraining {
         return torch.cat(list(rows.stream().map(part).toArray(Tensor[]::new)), 0);
     }
 
-    /** An output of a discriminator, with the weight of each logit in the mean realness and in the loss. */
-    private record Head(Tensor logits, Tensor areas, Tensor weights) {}
-
     private final class Batch implements DiscriminatorBatch {
 
         private final List<DeviceSample> samples;
-        private final AdversarialLoss adversarial;
+        private final DiscriminatorLoss losses;
 
-        /** Those of a {@link ProjectionLoss}; empty for a {@link PatchLoss}. */
-        private final Optional<FloatTensor> classWeights;
-
-        Batch(List<DeviceSample> samples, AdversarialLoss adversarial, Optional<FloatTensor> classWeights) {
+        Batch(List<DeviceSample> samples, DiscriminatorLoss losses) {
             this.samples = samples;
-            this.adversarial = adversarial;
-            this.classWeights = classWeights;
+            this.losses = losses;
         }
 
         @Override
@@ -137,25 +118,23 @@ final class TorchTraining implements DeviceTraining {
                     some,
                     /* needsGradient= */ false,
                     rows -> {
-                        List<Head> heads = heads(rows);
-                        Tensor loss =
-                                sum(heads, Head::weights, z -> TorchLosses.ofDiscriminator(adversarial, z, isReal));
-                        Tensor realness = sum(heads, Head::areas, z -> TorchLosses.realness(adversarial, z.detach()));
+                        Map<String, Tensor> tensors = discriminate(rows);
+                        Tensor loss = evaluate(losses.ofDiscriminator(isReal), tensors);
+                        Tensor realness = evaluate(losses.realness(), tensors);
                         accumulateGradients(loss.mul(new Scalar(factor)));
-                        // Rounding can take the mean slightly above 1.
-                        return new HalfLoss(loss.item_double(), Math.min(1, realness.item_double()));
+                        return new HalfLoss(loss.item_double(), realness.item_double());
                     });
         }
 
         @Override
         public List<HalfLoss> perSampleGradients(SampleGradientConsumer use) {
-            List<HalfLoss> losses = new ArrayList<>();
+            List<HalfLoss> results = new ArrayList<>();
             for (int row = 0; row < samples.size(); row++) {
                 weights.zeroGradients();
-                losses.add(learn(samples.subList(row, row + 1), /* isReal= */ true, 1));
+                results.add(learn(samples.subList(row, row + 1), /* isReal= */ true, 1));
                 use.accept(row, weights.gradients());
             }
-            return losses;
+            return results;
         }
 
         @Override
@@ -164,7 +143,7 @@ final class TorchTraining implements DeviceTraining {
                     samples,
                     /* needsGradient= */ true,
                     rows -> {
-                        Tensor loss = sum(heads(rows), Head::weights, z -> TorchLosses.ofGenerator(adversarial, z));
+                        Tensor loss = evaluate(losses.ofGenerator(), discriminate(rows));
                         TensorVector images =
                                 list(rows.stream().map(TorchSample::original).toArray(Tensor[]::new));
                         Tensor gradient = torch.cat(torch.grad(list(loss), images), 0);
@@ -172,37 +151,14 @@ final class TorchTraining implements DeviceTraining {
                     });
         }
 
-        private List<Head> heads(List<TorchSample> rows) {
+        private Map<String, Tensor> discriminate(List<TorchSample> rows) {
             Tensor images = stack(rows, TorchSample::knownImage);
             Tensor masks = stack(rows, TorchSample::oneHot);
-            Map<String, Tensor> outputs = forward(
+            return forward(
                     network.inputs().containsKey(MASK_AND_IMAGE)
                             ? Map.of(MASK_AND_IMAGE, torch.cat(list(masks, images), 1))
-                            : Map.of(MASK, masks, IMAGE, images));
-            if (classWeights.isEmpty()) {
-                Tensor logits = outputs.get(PatchLoss.PATCHES);
-                Tensor uniform = torch.full_like(logits, new Scalar(1.0 / logits.numel()));
-                return List.of(new Head(logits, uniform, uniform));
-            }
-            Tensor ofClasses = libtorch.upload(classWeights.get());
-            List<Head> heads = new ArrayList<>();
-            for (Tensor logits : outputs.values()) {
-                long side = masks.size(3) / logits.size(3);
-                long cells = outputs.size() * logits.numel() / logits.size(1);
-                masks = torch.avg_pool2d(masks, side, side);
-                Tensor areas = masks.div(new Scalar(cells));
-                heads.add(new Head(logits, areas, areas.mul(ofClasses)));
-            }
-            return heads;
-        }
-
-        private static Tensor sum(List<Head> heads, Function<Head, Tensor> weights, UnaryOperator<Tensor> ofLogits) {
-            return heads.stream()
-                    .map(head -> ofLogits.apply(head.logits())
-                            .mul(weights.apply(head))
-                            .sum())
-                    .reduce(Tensor::add)
-                    .orElseThrow();
+                            : Map.of(MASK, masks, IMAGE, images),
+                    masks);
         }
     }
 }

@@ -17,6 +17,7 @@ import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.BinaryLayer;
+import org.asyndgan.nn.layer.Constant;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.ConvTranspose2d;
@@ -129,6 +130,10 @@ class AutogradGraphTest {
     private static Stream<TestedLayer> products() {
         return Stream.of(
                 new TestedLayer("multiplication", 4, x -> conv(x).times(x).minus(x.times(0.5f))),
+                new TestedLayer("softmax and log", 4, x -> conv(x).softmax().log()),
+                new TestedLayer("division by softplus", 4, x -> conv(x).dividedBy(
+                                x.softplus().plus(1))),
+                new TestedLayer("sums", 4, x -> conv(x).sumPerChannel().concat(x.sum())),
                 new TestedLayer("SiLU", 4, x -> conv(x).silu()),
                 new TestedLayer("FiLM and SiLU", 4, x -> x.filmSilu(vector(x, 2 * CHANNELS))),
                 new TestedLayer("channel mix", 4, x -> x.mixChannels(vector(x, 2 * CHANNELS))));
@@ -178,7 +183,8 @@ class AutogradGraphTest {
 
     @Test
     void coversEveryKindOfLayer() {
-        Set<Class<?>> tried = new HashSet<>();
+        // A constant has no gradient; DeviceTrainingTest uses it.
+        Set<Class<?>> tried = new HashSet<>(Set.of(Constant.class));
         cases().flatMap(kind -> trace(CHANNELS, kind.layer()).nodes().stream())
                 .forEach(node -> tried.add(node.operator().getClass()));
 

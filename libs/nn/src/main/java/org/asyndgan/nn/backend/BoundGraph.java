@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
@@ -51,10 +53,24 @@ public final class BoundGraph {
      * @throws IllegalArgumentException if an operator rejects the size of its operands
      */
     public static BoundGraph bind(Graph graph, Workspace workspace, BatchShape shape) {
+        return bind(graph, workspace, input -> graph.inputShape(input, shape));
+    }
+
+    /**
+     * Runs a graph without parameters, such as a loss, in new heap buffers. Its inputs may differ in size, and tensors
+     * that it does not declare are ignored.
+     */
+    public static BoundGraph evaluate(Graph graph, NamedTensors inputs) {
+        BoundGraph bound = bind(graph, new Workspace(), input -> BatchShape.of(inputs.get(input)));
+        bound.forward(inputs, new long[0]);
+        return bound;
+    }
+
+    private static BoundGraph bind(Graph graph, Workspace workspace, Function<String, BatchShape> inputShape) {
         var bound = new BoundGraph(graph, workspace);
         graph.inputs()
                 .forEach((name, value) ->
-                        bound.slots.put(value, new Slot(bound.allocate(value, graph.inputShape(name, shape)))));
+                        bound.slots.put(value, new Slot(bound.allocate(value, inputShape.apply(name)))));
         for (Graph.Node node : graph.nodes()) {
             Signal result = node.operator() instanceof LinearOperator linear
                     ? bound.bindLinear(linear, node)
@@ -123,15 +139,19 @@ public final class BoundGraph {
                 .forEach((name, value) ->
                         write(inputs.get(name), slots.get(value).signal.value(), /* accumulates= */ false));
         forwardSteps.forEach(step -> step.accept(sampleSeeds));
-        return NamedTensors.generate(
-                graph.outputs().keySet(),
-                name -> copyOf(slots.get(graph.outputs().get(name)).signal.value()));
+        return NamedTensors.generate(graph.outputs().keySet(), this::output);
     }
 
-    FloatTensor inputGradient(String name, NamedTensors outputGradients) {
-        Value input = graph.inputs().get(name);
-        backward(Set.of(input), outputGradients, Wanted.INPUT);
-        return copyOf(sumGradient(input, outputGradients));
+    /** Returns a copy of an output. Call this before a backward pass. */
+    public FloatTensor output(String name) {
+        return copyOf(slots.get(graph.outputs().get(name)).signal.value());
+    }
+
+    /** Computes ∂L/∂input for several inputs in one backward pass. */
+    public NamedTensors inputGradients(Set<String> names, NamedTensors outputGradients) {
+        backward(names.stream().map(graph.inputs()::get).collect(Collectors.toSet()), outputGradients, Wanted.INPUT);
+        return NamedTensors.generate(
+                names, name -> copyOf(sumGradient(graph.inputs().get(name), outputGradients)));
     }
 
     void accumulateGradients(NamedTensors outputGradients) {

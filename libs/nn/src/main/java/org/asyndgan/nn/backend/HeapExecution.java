@@ -2,6 +2,7 @@ package org.asyndgan.nn.backend;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundShape.Bound;
 import org.asyndgan.nn.device.SampleGradientConsumer;
@@ -72,7 +73,7 @@ final class HeapExecution implements Execution {
     @Override
     public FloatTensor inputGradient(String input, NamedTensors outputGradients) {
         vector.publish();
-        return last.graph().inputGradient(input, outputGradients);
+        return last.graph().inputGradients(Set.of(input), outputGradients).get(input);
     }
 
     @Override

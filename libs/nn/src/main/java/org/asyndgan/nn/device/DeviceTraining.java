@@ -2,14 +2,13 @@ package org.asyndgan.nn.device;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 
 /** The training passes of one network on its device. Not thread-safe. */
 public interface DeviceTraining {
 
-    /** Prepares passes of a discriminator; empty if the device does not implement this loss. */
-    Optional<DiscriminatorBatch> discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss);
+    /** Prepares passes of a discriminator. */
+    DiscriminatorBatch discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss);
 
     /**
      * Returns a U-Net's {@link org.asyndgan.nn.loss.MarginalLoss}, and adds its gradient to that of the parameters.

@@ -2,7 +2,7 @@ package org.asyndgan.nn.diffusion;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
 
@@ -10,7 +10,7 @@ import org.asyndgan.nn.network.Parameters;
 public final class DenoisingNetwork implements AutoCloseable {
 
     /** The weight of the squared error at high noise levels, 1 / 0.4². */
-    private static final double MIN_LEVEL_WEIGHT = 6.25;
+    private static final float MIN_LEVEL_WEIGHT = 6.25f;
 
     private final Denoiser architecture;
     private final Network network;
@@ -37,21 +37,28 @@ public final class DenoisingNetwork implements AutoCloseable {
         if (!Arrays.equals(target.shape(), batch.images().shape())) {
             throw new IllegalArgumentException("The target of " + batch.images() + " images cannot be " + target);
         }
-        float[] gradient = Diffusion.perChannel(weights, target);
-        FloatTensor denoised = denoise(batch);
-        int length = gradient.length / batch.size();
-        double loss = 0;
+        FloatTensor weighted = withLevelWeights(Diffusion.perChannel(weights, target), batch);
+        Loss loss = inputs -> inputs.get(Denoiser.DENOISED)
+                .minus(inputs.get(Loss.TARGET))
+                .square()
+                .times(inputs.constant(weighted))
+                .sum()
+                .dividedBy(target.size());
+        Loss.Result result = loss.evaluate(network.forward(architecture.inputs(batch)), target);
+        network.accumulateGradients(result.gradient());
+        return result.value();
+    }
+
+    private static FloatTensor withLevelWeights(float[] weights, NoisyBatch batch) {
+        int length = weights.length / batch.size();
         for (int row = 0; row < batch.size(); row++) {
-            double sigma = batch.sigmas()[row];
-            float levelWeight = (float) ((1 / (sigma * sigma) + MIN_LEVEL_WEIGHT) / gradient.length);
+            float sigma = batch.sigmas()[row];
+            float levelWeight = 1 / (sigma * sigma) + MIN_LEVEL_WEIGHT;
             for (int i = row * length; i < (row + 1) * length; i++) {
-                float error = denoised.at(i) - target.at(i);
-                gradient[i] *= 2 * levelWeight * error;
-                loss += gradient[i] * error / 2;
+                weights[i] *= levelWeight;
             }
         }
-        network.accumulateGradients(NamedTensors.of(Denoiser.DENOISED, FloatTensor.adopt(gradient, target.shape())));
-        return loss;
+        return FloatTensor.adopt(weights, batch.images().shape());
     }
 
     public Denoiser architecture() {

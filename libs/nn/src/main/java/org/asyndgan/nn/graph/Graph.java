@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.BatchShape;
+import org.asyndgan.nn.layer.Constant;
 import org.asyndgan.nn.layer.Operator;
 
 /** A network's named inputs, its operators in the order of evaluation, and its named outputs. */
@@ -73,6 +74,11 @@ public final class Graph {
         return input(input, channels);
     }
 
+    /** Declares a fixed tensor [B, C, H, W]. */
+    public Value constant(FloatTensor tensor) {
+        return add(new Constant(tensor), tensor.dim(1));
+    }
+
     /** Declares an output, which may have any size. */
     public void output(String output, Value value) {
         requireNew(outputs.put(output, value) == null, output);
@@ -114,12 +120,12 @@ public final class Graph {
 
     /** Whether a node may overwrite its first operand, because nothing else needs it in either pass. */
     public boolean mayOverwrite(Node node) {
+        if (!node.operator().worksInPlace()) {
+            return false;
+        }
         Value operand = node.operands().get(0);
         Node producer = producers.get(operand);
-        return node.operator().worksInPlace()
-                && uses(operand) == 1
-                && producer != null
-                && producer.operator().allowsInPlace(node.operator());
+        return uses(operand) == 1 && producer != null && producer.operator().allowsInPlace(node.operator());
     }
 
     private int uses(Value value) {
@@ -164,7 +170,7 @@ public final class Graph {
             throw new IllegalArgumentException("The " + name + " takes '" + input + "' as [B, " + channels
                     + ", H, W] with B at least 1, but was given " + tensor);
         }
-        return new BatchShape(tensor.dim(0), tensor.dim(2), tensor.dim(3));
+        return BatchShape.of(tensor);
     }
 
     /** One application of an operator. */

@@ -54,6 +54,13 @@ public record NamedTensors(Map<String, FloatTensor> byName) {
         return tensor;
     }
 
+    /** The shape of each tensor, in order. */
+    public Map<String, int[]> shapes() {
+        Map<String, int[]> shapes = new LinkedHashMap<>();
+        byName.forEach((name, tensor) -> shapes.put(name, tensor.shape()));
+        return shapes;
+    }
+
     /** The number of samples, B. */
     public int batch() {
         return byName.values().iterator().next().dim(0);

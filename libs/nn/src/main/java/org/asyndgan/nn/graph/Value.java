@@ -4,12 +4,15 @@ import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Add;
+import org.asyndgan.nn.layer.Affine;
 import org.asyndgan.nn.layer.AveragePool;
+import org.asyndgan.nn.layer.BatchSum;
 import org.asyndgan.nn.layer.BinomialFilter;
 import org.asyndgan.nn.layer.ChannelMix;
 import org.asyndgan.nn.layer.Concat;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
+import org.asyndgan.nn.layer.Elementwise;
 import org.asyndgan.nn.layer.FilmSilu;
 import org.asyndgan.nn.layer.GlobalAveragePool;
 import org.asyndgan.nn.layer.InstanceNorm;
@@ -18,8 +21,8 @@ import org.asyndgan.nn.layer.MaxPool;
 import org.asyndgan.nn.layer.Multiply;
 import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.Scale;
 import org.asyndgan.nn.layer.Slice;
+import org.asyndgan.nn.layer.Softmax;
 import org.asyndgan.nn.layer.Upsample;
 
 /**
@@ -80,6 +83,10 @@ public final class Value {
         return graph.add(new Add(), channels, this, other);
     }
 
+    public Value plus(float offset) {
+        return graph.add(new Affine(1, offset), channels, this);
+    }
+
     public Value minus(Value other) {
         return plus(other.times(-1));
     }
@@ -91,7 +98,33 @@ public final class Value {
     }
 
     public Value times(float factor) {
-        return graph.add(new Scale(factor), channels, this);
+        return graph.add(new Affine(factor, 0), channels, this);
+    }
+
+    public Value dividedBy(Value other) {
+        return times(other.apply(new Elementwise(Elementwise.Kind.RECIPROCAL)));
+    }
+
+    public Value dividedBy(long count) {
+        return times((float) (1.0 / count));
+    }
+
+    public Value square() {
+        return times(this);
+    }
+
+    public Value log() {
+        return apply(new Elementwise(Elementwise.Kind.LOG));
+    }
+
+    /** Returns log(1 + eˣ). */
+    public Value softplus() {
+        return apply(new Elementwise(Elementwise.Kind.SOFTPLUS));
+    }
+
+    /** Applies softmax over the channels. */
+    public Value softmax() {
+        return apply(new Softmax());
     }
 
     /** Returns x · sigmoid x. */
@@ -160,6 +193,16 @@ public final class Value {
     /** Returns the mean of each map, as a vector [B, C, 1, 1]. */
     public Value globalAveragePool() {
         return graph.add(new GlobalAveragePool(), channels, this);
+    }
+
+    /** Sums each channel over all samples and pixels, to [1, C, 1, 1]. For losses only, because it mixes samples. */
+    public Value sumPerChannel() {
+        return graph.add(new BatchSum(), channels, this);
+    }
+
+    /** Sums all elements, to [1, 1, 1, 1]. For losses only, because it mixes samples. */
+    public Value sum() {
+        return graph.add(new BatchSum(), 1, this);
     }
 
     private void require(boolean isValid, String otherwise) {

@@ -90,6 +90,14 @@ public final class FeatureMaps {
         }
     }
 
+    /** Adds a number to every pixel of one of the {@link #planes()} maps. */
+    public void addToMap(int map, float term) {
+        int end = (map + 1) * plane();
+        for (int i = map * plane(); i < end; i++) {
+            values[i] += term;
+        }
+    }
+
     /** Adds these maps to a target of the same shape, or replaces its values. */
     public void writeTo(FeatureMaps target, boolean accumulates) {
         if (accumulates) {

@@ -29,12 +29,8 @@ public record Add() implements LinearOperator {
             b.writeTo(y, /* accumulates= */ true);
             return;
         }
-        float[] sums = y.values();
         for (int map = 0; map < y.planes(); map++) {
-            float term = b.values()[map];
-            for (int i = map * y.plane(); i < (map + 1) * y.plane(); i++) {
-                sums[i] += term;
-            }
+            y.addToMap(map, b.values()[map]);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.nn.layer;
 
+import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
 
@@ -21,13 +22,11 @@ public record GlobalAveragePool() implements LinearOperator {
 
     @Override
     public void backward(int operand, FeatureMaps dy, FeatureMaps dx, boolean accumulates) {
-        float[] target = dx.values();
-        int plane = dx.plane();
+        if (!accumulates) {
+            Arrays.fill(dx.values(), 0);
+        }
         for (int map = 0; map < dx.planes(); map++) {
-            float share = dy.values()[map] / plane;
-            for (int i = map * plane; i < (map + 1) * plane; i++) {
-                target[i] = accumulates ? target[i] + share : share;
-            }
+            dx.addToMap(map, dy.values()[map] / dx.plane());
         }
     }
 }

@@ -3,9 +3,19 @@ package org.asyndgan.nn.layer;
 import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
 
-/** A linear function without parameters. Its backward pass reads neither its operands nor its result. */
+/** A linear or affine function without parameters. Its backward pass reads neither its operands nor its result. */
 public sealed interface LinearOperator extends Operator
-        permits Add, AveragePool, BinomialFilter, Concat, GlobalAveragePool, PixelShuffle, Scale, Slice, Upsample {
+        permits Add,
+                Affine,
+                AveragePool,
+                BatchSum,
+                BinomialFilter,
+                Concat,
+                Constant,
+                GlobalAveragePool,
+                PixelShuffle,
+                Slice,
+                Upsample {
 
     /**
      * Returns the size of the result; by default that of the first operand.

@@ -1,6 +1,6 @@
 package org.asyndgan.nn.layer;
 
-/** A step of a network. Every operator treats the samples of a batch independently, as DP-SGD requires. */
+/** A step of a graph. DP-SGD requires that samples are independent, so only losses may use {@link BatchSum}. */
 public sealed interface Operator permits BinaryLayer, Layer, LinearOperator {
 
     /** Whether the result can be computed in the buffer of the first operand. */

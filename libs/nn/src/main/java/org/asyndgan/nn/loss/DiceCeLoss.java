@@ -1,7 +1,9 @@
 package org.asyndgan.nn.loss;
 
-import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
+import org.asyndgan.nn.layer.Activation;
 
 /**
  * The sum of cross-entropy and soft Dice of logits [B, K, H, W] against one class per pixel.
@@ -21,34 +23,29 @@ public final class DiceCeLoss {
     public static final int IGNORED = Integer.MIN_VALUE;
 
     /** The constant s. */
-    public static final double SMOOTHING = 1;
+    private static final float SMOOTHING = 1;
 
-    private final FloatTensor logits;
-    private final int[] classes;
-    private final int classCount;
-    private final int plane;
-    private final long counted;
-    private final double[] probabilities;
+    /** Keeps log p finite. A pixel whose true class is even less likely gets no gradient. */
+    private static final float MIN_PROBABILITY = 1e-30f;
 
-    /** The coefficients of ∂Dice/∂pₖ = slopes[k] · t + offsets[k], which are the same for all pixels. */
-    private final double[] slopes;
+    private static final String LOGITS = "logits";
 
-    private final double[] offsets;
+    private DiceCeLoss() {}
 
-    private DiceCeLoss(FloatTensor logits, int[] classes) {
-        if (logits.rank() != 4 || logits.dim(1) < 2 || classes.length != logits.size() / logits.dim(1)) {
-            throw new IllegalArgumentException("Logits " + logits + " must be [B, K, H, W] with at least 2 classes"
-                    + " and one label per pixel, but " + classes.length + " were given");
-        }
-        this.logits = logits;
-        this.classes = classes;
-        this.classCount = logits.dim(1);
-        this.plane = logits.dim(2) * logits.dim(3);
-        this.probabilities = new double[logits.size()];
-        this.counted =
-                Math.max(1, Arrays.stream(classes).filter(k -> k != IGNORED).count());
-        this.slopes = new double[classCount];
-        this.offsets = new double[classCount];
+    /** The loss of class probabilities [B, K, H, W]. The target is one-hot, and 0 in all classes at ignored pixels. */
+    static Value ofProbabilities(Value p, LossInputs inputs) {
+        Value t = inputs.get(Loss.TARGET);
+        int classes = t.channels();
+        Value counted = t.sum().plus(-1).activate(Activation.RELU).plus(1);
+        Value logLikelihood = p.plus(MIN_PROBABILITY).log().times(t).sum().dividedBy(counted);
+
+        int batch = inputs.shape(Loss.TARGET)[0];
+        Value isKnown = t.mixChannels(inputs.constant(FloatTensor.generate(i -> 1, batch, classes * classes, 1, 1)));
+        Value overlap = p.times(t).sumPerChannel();
+        Value sizes = p.times(isKnown).sumPerChannel().plus(t.sumPerChannel());
+        Value dice = overlap.times(2).plus(SMOOTHING).dividedBy(sizes.plus(SMOOTHING));
+        Value meanDice = dice.slice(1, classes).sum().dividedBy(classes - 1);
+        return logLikelihood.plus(meanDice).times(-1).plus(1);
     }
 
     /**
@@ -57,87 +54,31 @@ public final class DiceCeLoss {
      * @param classes the true class of each pixel, 0 … K − 1 or {@link #IGNORED}, in the order [B, H, W]
      */
     public static Result evaluate(FloatTensor logits, int[] classes) {
-        var loss = new DiceCeLoss(logits, classes);
-        double value = loss.softmax() + loss.dice();
-        return new Result(value, loss.gradient());
+        return evaluate(inputs -> ofProbabilities(inputs.get(LOGITS).softmax(), inputs), logits, classes);
     }
 
-    /** Fills the probabilities and returns the cross-entropy. */
-    private double softmax() {
-        double total = 0;
+    static Result evaluate(Loss loss, FloatTensor logits, int[] classes) {
+        if (logits.rank() != 4 || logits.dim(1) < 2 || classes.length != logits.size() / logits.dim(1)) {
+            throw new IllegalArgumentException("Logits " + logits + " must be [B, K, H, W] with at least 2 classes"
+                    + " and one label per pixel, but " + classes.length + " were given");
+        }
+        Loss.Result result = loss.evaluate(NamedTensors.of(LOGITS, logits), oneHot(classes, logits));
+        return new Result(result.value(), result.gradient().get(LOGITS));
+    }
+
+    private static FloatTensor oneHot(int[] classes, FloatTensor logits) {
+        int count = logits.dim(1);
+        int plane = logits.dim(2) * logits.dim(3);
+        float[] target = new float[logits.size()];
         for (int pixel = 0; pixel < classes.length; pixel++) {
-            if (classes[pixel] == IGNORED) {
-                // Its probabilities stay 0, and so do its part of the Dice sums and its gradient.
-                continue;
-            }
-            if (classes[pixel] < 0 || classes[pixel] >= classCount) {
+            if (classes[pixel] >= 0 && classes[pixel] < count) {
+                target[(pixel / plane * count + classes[pixel]) * plane + pixel % plane] = 1;
+            } else if (classes[pixel] != IGNORED) {
                 throw new IllegalArgumentException("Pixel " + pixel + " has class " + classes[pixel]
-                        + ", but the logits are for classes 0 to " + (classCount - 1));
-            }
-            double largest = Double.NEGATIVE_INFINITY;
-            for (int k = 0; k < classCount; k++) {
-                largest = Math.max(largest, logits.at(position(pixel, k)));
-            }
-            double sum = 0;
-            for (int k = 0; k < classCount; k++) {
-                double power = Math.exp(logits.at(position(pixel, k)) - largest);
-                probabilities[position(pixel, k)] = power;
-                sum += power;
-            }
-            for (int k = 0; k < classCount; k++) {
-                probabilities[position(pixel, k)] /= sum;
-            }
-            total += Math.log(sum) + largest - logits.at(position(pixel, classes[pixel]));
-        }
-        return total / counted;
-    }
-
-    /** Fills the slopes and offsets, and returns the Dice loss. */
-    private double dice() {
-        double sum = 0;
-        for (int k = 1; k < classCount; k++) {
-            double overlap = 0;
-            double sizes = 0;
-            for (int pixel = 0; pixel < classes.length; pixel++) {
-                double p = probabilities[position(pixel, k)];
-                boolean isTrue = classes[pixel] == k;
-                overlap += isTrue ? p : 0;
-                sizes += p + (isTrue ? 1 : 0);
-            }
-            double numerator = 2 * overlap + SMOOTHING;
-            double denominator = sizes + SMOOTHING;
-            sum += numerator / denominator;
-            slopes[k] = -2 / denominator / (classCount - 1);
-            offsets[k] = numerator / (denominator * denominator) / (classCount - 1);
-        }
-        return 1 - sum / (classCount - 1);
-    }
-
-    /** Computes ∂L/∂zₖ: (pₖ − tₖ) / N for cross-entropy, and pₖ (dₖ − Σⱼ pⱼdⱼ) for Dice, where d = ∂Dice/∂p. */
-    private FloatTensor gradient() {
-        float[] gradient = new float[logits.size()];
-        for (int pixel = 0; pixel < classes.length; pixel++) {
-            double mean = 0;
-            for (int k = 0; k < classCount; k++) {
-                mean += probabilities[position(pixel, k)] * derivative(pixel, k);
-            }
-            for (int k = 0; k < classCount; k++) {
-                int at = position(pixel, k);
-                double p = probabilities[at];
-                double t = classes[pixel] == k ? 1 : 0;
-                gradient[at] = (float) ((p - t) / counted + p * (derivative(pixel, k) - mean));
+                        + ", but the logits are for classes 0 to " + (count - 1));
             }
         }
-        return FloatTensor.adopt(gradient, logits.shape());
-    }
-
-    private double derivative(int pixel, int k) {
-        return (classes[pixel] == k ? slopes[k] : 0) + offsets[k];
-    }
-
-    private int position(int pixel, int k) {
-        int row = pixel / plane;
-        return (row * classCount + k) * plane + pixel % plane;
+        return FloatTensor.adopt(target, logits.shape());
     }
 
     /**

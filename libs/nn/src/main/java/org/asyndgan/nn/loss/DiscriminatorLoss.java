@@ -1,29 +1,53 @@
 package org.asyndgan.nn.loss;
 
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
+import org.asyndgan.nn.layer.Activation;
 
-/** The discriminator and generator losses, computed from a discriminator's named outputs and the masks. */
+/**
+ * The discriminator and generator losses: means of an {@link AdversarialLoss} over a discriminator's outputs. Their
+ * target is the one-hot masks, [B, K, H, W].
+ */
 public interface DiscriminatorLoss {
 
-    /**
-     * The discriminator's loss on images that are all real or all synthetic.
-     *
-     * @param outputs the discriminator's outputs for a batch of B images
-     * @param masks one-hot, [B, K, H, W]
-     */
-    Result ofDiscriminator(NamedTensors outputs, FloatTensor masks, boolean real);
+    AdversarialLoss adversarial();
 
-    /** Returns the generator's loss on its images. Argument shapes are the same as in {@link #ofDiscriminator}. */
-    Result ofGenerator(NamedTensors outputs, FloatTensor masks);
+    /**
+     * Averages a function of each logit.
+     *
+     * @param isWeighted whether class weights apply, if this loss has any
+     */
+    Loss mean(UnaryOperator<Value> ofLogits, boolean isWeighted);
+
+    /** The discriminator's loss on images that are all real or all synthetic. */
+    default Loss ofDiscriminator(boolean real) {
+        return mean(z -> adversarial().ofDiscriminator(z, real), /* isWeighted= */ true);
+    }
+
+    default Loss.Result ofDiscriminator(NamedTensors outputs, FloatTensor masks, boolean real) {
+        return ofDiscriminator(real).evaluate(outputs, masks);
+    }
+
+    /** The generator's loss on its images. */
+    default Loss ofGenerator() {
+        return mean(adversarial()::ofGenerator, /* isWeighted= */ true);
+    }
+
+    default Loss.Result ofGenerator(NamedTensors outputs, FloatTensor masks) {
+        return ofGenerator().evaluate(outputs, masks);
+    }
 
     /** The mean predicted probability that the images are real, in [0, 1]. */
-    double realness(NamedTensors outputs, FloatTensor masks);
+    default Loss realness() {
+        // Rounding can take the mean slightly above 1.
+        return inputs -> mean(adversarial()::realness, /* isWeighted= */ false)
+                .of(inputs)
+                .activate(Activation.HARD_TANH);
+    }
 
-    /**
-     * A loss and its gradient.
-     *
-     * @param gradient with respect to each output that the loss reads
-     */
-    record Result(double value, NamedTensors gradient) {}
+    default double realness(NamedTensors outputs, FloatTensor masks) {
+        return realness().value(outputs, masks);
+    }
 }

@@ -1,7 +1,6 @@
 /**
- * The losses and their gradients, in Java.
+ * The losses. Each is a {@code Loss}, written once as a graph, from which the engines derive its gradient.
  *
- * <p>A discriminator's architecture chooses its {@code DiscriminatorLoss}. The U-Net uses {@code MarginalLoss}. These
- * classes work with every engine, and are the reference for an engine that computes losses on its device.
+ * <p>A discriminator's architecture chooses its {@code DiscriminatorLoss}. The U-Net uses {@code MarginalLoss}.
  */
 package org.asyndgan.nn.loss;

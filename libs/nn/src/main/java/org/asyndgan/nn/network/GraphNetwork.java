@@ -1,7 +1,6 @@
 package org.asyndgan.nn.network;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.layer.BatchShape;
+import org.asyndgan.nn.layer.BatchSum;
 
 /** A network defined by a graph. Validates arguments and call order, then delegates to the backend. */
 final class GraphNetwork implements Network {
@@ -31,6 +31,10 @@ final class GraphNetwork implements Network {
     private boolean closed;
 
     GraphNetwork(Graph graph, long seed) {
+        if (graph.nodes().stream().anyMatch(node -> node.operator() instanceof BatchSum)) {
+            throw new IllegalArgumentException("The " + graph.name()
+                    + " sums over the batch, which only a loss may do; use globalAveragePool to pool each sample");
+        }
         this.graph = graph;
         this.execution = Engine.backend().open(graph, seed);
         this.parameters = new Parameters(graph.parameters().tensors(), execution.weights());
@@ -63,9 +67,7 @@ final class GraphNetwork implements Network {
         } catch (OutOfMemoryError e) {
             throw outOfMemory(inputs, e);
         }
-        Map<String, int[]> outputShapes = new HashMap<>();
-        outputs.byName().forEach((output, tensor) -> outputShapes.put(output, tensor.shape()));
-        last = new Evaluation(shape, outputShapes, execution.weights().content());
+        last = new Evaluation(shape, outputs.shapes(), execution.weights().content());
         return outputs;
     }
 

@@ -52,6 +52,13 @@ class ArchitectureTest {
     }
 
     @Test
+    void aNetworkMustNotMixSamples() {
+        Architecture mixing = graph -> graph.output("y", graph.input("x", 2).sumPerChannel());
+
+        assertThatThrownBy(() -> mixing.open(1)).hasMessageContaining("sums over the batch");
+    }
+
+    @Test
     void aGeneratorLearnsFromADiscriminatorThroughTheInterfaces() {
         GeneratorArchitecture generator = ExampleRefiner.SMALL;
         DiscriminatorArchitecture discriminator = ExampleDiscriminator.SMALL;

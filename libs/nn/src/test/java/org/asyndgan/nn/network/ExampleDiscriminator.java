@@ -1,15 +1,15 @@
 package org.asyndgan.nn.network;
 
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.loss.PatchLoss;
+import org.asyndgan.nn.loss.Loss;
 
 /** A discriminator with two inputs and three heads at different resolutions. */
 public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
@@ -37,7 +37,7 @@ public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) im
 
     @Override
     public DiscriminatorLoss loss(AdversarialLoss adversarial, long[] pixels) {
-        return new SumOverHeads(adversarial);
+        return new MeanOverHeads(adversarial);
     }
 
     @Override
@@ -45,25 +45,16 @@ public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) im
         return 8;
     }
 
-    private record SumOverHeads(AdversarialLoss loss) implements DiscriminatorLoss {
+    private record MeanOverHeads(AdversarialLoss adversarial) implements DiscriminatorLoss {
 
         @Override
-        public Result ofDiscriminator(NamedTensors outputs, FloatTensor masks, boolean real) {
-            double value = outputs.byName().values().stream()
-                    .mapToDouble(logits -> loss.value(logits, real))
-                    .sum();
-            return new Result(
-                    value, NamedTensors.generate(outputs.names(), head -> loss.gradient(outputs.get(head), real)));
-        }
-
-        @Override
-        public Result ofGenerator(NamedTensors outputs, FloatTensor masks) {
-            return ofDiscriminator(outputs, masks, true);
-        }
-
-        @Override
-        public double realness(NamedTensors outputs, FloatTensor masks) {
-            return new PatchLoss(loss).realness(NamedTensors.of(PatchLoss.PATCHES, outputs.get("coarse")), masks);
+        public Loss mean(UnaryOperator<Value> ofLogits, boolean isWeighted) {
+            return inputs -> inputs.outputs().stream()
+                    .map(head ->
+                            ofLogits.apply(inputs.get(head)).sum().dividedBy(FloatTensor.elements(inputs.shape(head))))
+                    .reduce(Value::plus)
+                    .orElseThrow()
+                    .dividedBy(inputs.outputs().size());
         }
     }
 }

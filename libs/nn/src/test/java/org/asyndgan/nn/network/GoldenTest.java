@@ -21,6 +21,7 @@ import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiceCeLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 import org.junit.jupiter.api.Test;
 
 /** Whole networks against PyTorch: src/test/golden/golden.py made the numbers. */
@@ -50,8 +51,11 @@ class GoldenTest {
 
     @Test
     void theDiscriminator() throws Exception {
-        var judge = AdversarialLoss.CROSS_ENTROPY;
-        var loss = Loss.ofOneOutput(z -> judge.value(z, true), z -> judge.gradient(z, true));
+        var patches = new PatchLoss(AdversarialLoss.CROSS_ENTROPY);
+        FloatTensor noMasks = FloatTensor.zeros(0);
+        var loss = new Loss(
+                z -> patches.ofDiscriminator(z, noMasks, true).value(),
+                z -> patches.ofDiscriminator(z, noMasks, true).gradient());
 
         try (var network = DiscriminatorKind.PATCH.architecture(2, 1, 4, 3).open(1)) {
             compare("discriminator", network, uniform(2, 0, 2, 3, 32, 32), loss, AdamSettings.GAN);

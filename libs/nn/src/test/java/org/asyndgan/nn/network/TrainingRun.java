@@ -5,9 +5,11 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiceCeLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 
 /**
  * Twenty steps of everything that trains: a generator with dropout against a discriminator, and a
@@ -42,8 +44,7 @@ public final class TrainingRun {
                 learn(d, FloatTensor.concatChannels(masks, images), false);
                 stepAndClear(adamOfD, d);
                 FloatTensor logits = d.forward(FloatTensor.concatChannels(masks, images));
-                g.accumulateGradients(d.inputGradient(AdversarialLoss.CROSS_ENTROPY.generatorGradient(logits))
-                        .channels(1, 2));
+                g.accumulateGradients(d.inputGradient(gradient(logits, true)).channels(1, 2));
                 stepAndClear(adamOfG, g);
                 segment(u, images, masks);
                 stepAndClear(adamOfU, u);
@@ -57,7 +58,14 @@ public final class TrainingRun {
     }
 
     private static void learn(Network d, FloatTensor samples, boolean real) {
-        d.accumulateGradients(AdversarialLoss.CROSS_ENTROPY.gradient(d.forward(samples), real));
+        d.accumulateGradients(gradient(d.forward(samples), real));
+    }
+
+    private static FloatTensor gradient(FloatTensor logits, boolean real) {
+        return new PatchLoss(AdversarialLoss.CROSS_ENTROPY)
+                .ofDiscriminator(NamedTensors.of(PatchLoss.PATCHES, logits), FloatTensor.zeros(0), real)
+                .gradient()
+                .get(PatchLoss.PATCHES);
     }
 
     private static void segment(Network u, FloatTensor images, FloatTensor masks) {

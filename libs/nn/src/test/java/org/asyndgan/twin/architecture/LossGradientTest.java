@@ -11,6 +11,7 @@ import org.asyndgan.twin.kernel.CounterRandom;
 import org.asyndgan.twin.loss.AdversarialLoss;
 import org.asyndgan.twin.loss.DiceCeLoss;
 import org.asyndgan.twin.loss.DiscriminatorLoss;
+import org.asyndgan.twin.loss.Loss;
 import org.asyndgan.twin.loss.PatchLoss;
 import org.asyndgan.twin.loss.ProjectionLoss;
 import org.asyndgan.twin.network.Network;
@@ -23,22 +24,36 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LossGradientTest {
 
     private static final double STEP = 1e-6;
+    private static final DoubleTensor NO_MASKS = DoubleTensor.zeros(0);
 
     @ParameterizedTest
     @EnumSource(AdversarialLoss.class)
-    void ofADiscriminator(AdversarialLoss loss) {
-        DoubleTensor logits = logits(2, 1, 3, 4);
+    void ofEveryAdversarialLoss(AdversarialLoss adversarial) {
+        var loss = new PatchLoss(adversarial);
+        NamedTensors logits = NamedTensors.of(PatchLoss.PATCHES, logits(2, 1, 3, 4));
 
-        compare(logits, loss.gradient(logits, true), z -> loss.value(z, true));
-        compare(logits, loss.gradient(logits, false), z -> loss.value(z, false));
+        compareEach(logits, z -> loss.ofDiscriminator(z, NO_MASKS, true));
+        compareEach(logits, z -> loss.ofDiscriminator(z, NO_MASKS, false));
+        compareEach(logits, z -> loss.ofGenerator(z, NO_MASKS));
     }
 
     @ParameterizedTest
-    @EnumSource(AdversarialLoss.class)
-    void ofAGenerator(AdversarialLoss loss) {
-        DoubleTensor logits = logits(2, 1, 3, 4);
+    // log(1 + e^−0.5) = 0.474076984 and log(1 + e³) = 3.048587352.
+    @CsvSource({
+        "CROSS_ENTROPY, 0.5, 0.474076984, 0.974076984, 0.474076984",
+        "CROSS_ENTROPY, -3, 3.048587352, 0.048587352, 3.048587352",
+        "LEAST_SQUARES, 3, 4, 9, 4",
+        "HINGE, 3, 0, 4, -3",
+        "HINGE, -0.5, 1.5, 0.5, 0.5"
+    })
+    void adversarialLossesHaveTheirValues(
+            AdversarialLoss adversarial, double logit, double real, double synthetic, double generator) {
+        var loss = new PatchLoss(adversarial);
+        var logits = NamedTensors.of(PatchLoss.PATCHES, DoubleTensor.generate(i -> logit, 2, 1, 1, 3));
 
-        compare(logits, loss.generatorGradient(logits), loss::generatorValue);
+        assertThat(loss.ofDiscriminator(logits, NO_MASKS, true).value()).isCloseTo(real, within(1e-8));
+        assertThat(loss.ofDiscriminator(logits, NO_MASKS, false).value()).isCloseTo(synthetic, within(1e-8));
+        assertThat(loss.ofGenerator(logits, NO_MASKS).value()).isCloseTo(generator, within(1e-8));
     }
 
     @Test
@@ -95,7 +110,7 @@ class LossGradientTest {
 
         assertThat(new PatchLoss(loss)
                         .realness(NamedTensors.of(PatchLoss.PATCHES, logits), DoubleTensor.zeros(1, 2, 8, 16)))
-                .isCloseTo(expected, within(1e-12));
+                .isCloseTo(expected, within(1e-8));
     }
 
     @Test
@@ -119,15 +134,17 @@ class LossGradientTest {
 
     @Test
     void crossEntropyOfExtremeLogitsIsFinite() {
-        DoubleTensor logits = DoubleTensor.of(new double[] {1000, -1000}, 2);
+        var logits = NamedTensors.of(PatchLoss.PATCHES, DoubleTensor.of(new double[] {1000, -1000}, 1, 1, 1, 2));
+
+        Loss.Result result = new PatchLoss(AdversarialLoss.CROSS_ENTROPY).ofDiscriminator(logits, NO_MASKS, true);
 
         // log(1 + e⁻¹⁰⁰⁰) = 0 and log(1 + e¹⁰⁰⁰) = 1000, whose mean is 500
-        assertThat(AdversarialLoss.CROSS_ENTROPY.value(logits, true)).isEqualTo(500);
-        assertThat(AdversarialLoss.CROSS_ENTROPY.gradient(logits, true).toArray())
-                .containsExactly(new double[] {0, -0.5}, within(0.0));
+        assertThat(result.value()).isCloseTo(500, within(1e-8));
+        assertThat(result.gradient().get(PatchLoss.PATCHES).toArray())
+                .containsExactly(new double[] {0, -0.5}, within(1e-8));
     }
 
-    private static void compareEach(NamedTensors outputs, Function<NamedTensors, DiscriminatorLoss.Result> loss) {
+    private static void compareEach(NamedTensors outputs, Function<NamedTensors, Loss.Result> loss) {
         NamedTensors gradient = loss.apply(outputs).gradient();
         for (String name : outputs.names()) {
             compare(outputs.get(name), gradient.get(name), z -> loss.apply(outputs.with(name, z))

@@ -168,6 +168,16 @@ class LayerGradientTest {
     }
 
     @Test
+    void softmaxAndItsLogarithm() {
+        check(x -> x.softmax().log(), 4, 3);
+    }
+
+    @Test
+    void divisionBySoftplus() {
+        check(x -> conv(x).dividedBy(x.softplus().plus(1)), 4, 3);
+    }
+
+    @Test
     void silu() {
         check(x -> conv(x).silu(), 4, 3);
     }

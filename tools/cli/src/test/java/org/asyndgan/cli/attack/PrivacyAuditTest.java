@@ -18,7 +18,9 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -175,10 +177,16 @@ class PrivacyAuditTest {
             network.parameters().zeroGradients();
             FloatTensor logits = network.forward(FloatTensor.concatRows(List.of(real, fake)));
             network.accumulateGradients(FloatTensor.concatRows(List.of(
-                    LOSS.gradient(logits.rows(0, MEMBERS), true),
-                    LOSS.gradient(logits.rows(MEMBERS, 2 * MEMBERS), false))));
+                    gradient(logits.rows(0, MEMBERS), true), gradient(logits.rows(MEMBERS, 2 * MEMBERS), false))));
             adam.step(3e-3);
         }
+    }
+
+    private static FloatTensor gradient(FloatTensor logits, boolean real) {
+        return new PatchLoss(LOSS)
+                .ofDiscriminator(NamedTensors.of(PatchLoss.PATCHES, logits), FloatTensor.zeros(0), real)
+                .gradient()
+                .get(PatchLoss.PATCHES);
     }
 
     private static FloatTensor inputs(List<TrainingSample> samples) {

@@ -80,8 +80,8 @@ final class FreeNetwork implements Network, DeviceTraining, DiscriminatorBatch {
     }
 
     @Override
-    public Optional<DiscriminatorBatch> discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss) {
-        return Optional.of(this);
+    public DiscriminatorBatch discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss) {
+        return this;
     }
 
     @Override
