@@ -45,6 +45,8 @@ public class EngineSteps {
             case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.MULTI_SCALE);
             case PATCH_GAN -> discriminator(size, DiscriminatorKind.PATCH);
             case UNET -> uNet(size);
+            case DENOISER -> new DenoiserSteps(size)::train;
+            case SAMPLER -> new DenoiserSteps(size)::sample;
         };
     }
 
@@ -57,7 +59,7 @@ public class EngineSteps {
         GeneratorArchitecture architecture =
                 GeneratorKind.REFINER.architecture(CLASSES, code, size.channels(), size.width(), size.depth(), 0);
         var condition = new GeneratorArchitecture.Condition(
-                masks(size).rows(0, 1),
+                masks(size, CLASSES).rows(0, 1),
                 randomTensor(1, size, size.channels()).rows(0, 1),
                 randomTensor(3, size, GeneratorArchitecture.Condition.NOISE_FIELDS)
                         .rows(0, 1),
@@ -71,8 +73,8 @@ public class EngineSteps {
     }
 
     /** One-hot masks with stripes of 5 pixels. */
-    private static FloatTensor masks(Size size) {
-        LabelMap stripes = LabelMap.generate(size.side(), size.side(), CLASSES, p -> p % size.side() / 5 % CLASSES);
+    static FloatTensor masks(Size size, int classes) {
+        LabelMap stripes = LabelMap.generate(size.side(), size.side(), classes, p -> p % size.side() / 5 % classes);
         return FloatTensor.stack(Collections.nCopies(size.batch(), stripes.oneHot()));
     }
 
@@ -115,7 +117,7 @@ public class EngineSteps {
         Network network = architecture.open(1);
         DiscriminatorLoss loss = architecture.loss(AdversarialLoss.CROSS_ENTROPY, new long[] {1, 1});
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor masks = masks(size);
+        FloatTensor masks = masks(size, CLASSES);
         NamedTensors real = architecture.inputs().of(masks, randomTensor(1, size, size.channels()));
         NamedTensors synthetic = architecture.inputs().of(masks, randomTensor(2, size, size.channels()));
         return () -> {

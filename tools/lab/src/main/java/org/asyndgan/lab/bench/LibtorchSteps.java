@@ -6,6 +6,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.asyndgan.lab.bench.Setting.Size;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Adam;
@@ -43,7 +44,16 @@ public class LibtorchSteps {
             case DISCRIMINATOR -> discriminator(size, true);
             case PATCH_GAN -> discriminator(size, false);
             case UNET -> unet(size);
+            case DENOISER -> onTorchEngine(size, chosen.setting)::train;
+            case SAMPLER -> onTorchEngine(size, chosen.setting)::sample;
         };
+    }
+
+    /** The denoiser has no handwritten libtorch version; its graph runs on the torch engine instead. */
+    private static DenoiserSteps onTorchEngine(Size size, Setting setting) {
+        Engine.use("torch", "cpu");
+        Engine.useThreads(setting.threads());
+        return new DenoiserSteps(size);
     }
 
     /** Runs one step in a pointer scope, which frees the step's native tensors. */

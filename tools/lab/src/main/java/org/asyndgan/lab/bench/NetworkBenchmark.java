@@ -18,7 +18,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>{@link NetworkKind#GENERATOR}: forward, backward from a given image gradient, Adam. {@link
  * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic samples, Adam, then forward and the image
  * gradient of the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given
- * logit gradient, Adam. All in float32.
+ * logit gradient, Adam. {@link NetworkKind#DENOISER}: noise, forward, loss, backward, Muon, Adam and the weight average.
+ * {@link NetworkKind#SAMPLER}: all sampling rounds for one batch. All in float32.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -28,17 +29,19 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class NetworkBenchmark {
 
-    @Param({"GENERATOR", "DISCRIMINATOR", "UNET"})
+    @Param({"GENERATOR", "DISCRIMINATOR", "UNET", "DENOISER", "SAMPLER"})
     public NetworkKind network;
 
     @Param("DEFAULT")
     public Setting setting;
 
-    /** The default networks, with two mask classes, and then the paper's. */
+    /** The default networks, and then the paper's. */
     public enum NetworkKind {
         GENERATOR,
         DISCRIMINATOR,
         UNET,
+        DENOISER,
+        SAMPLER,
         RESNET,
         PATCH_GAN
     }

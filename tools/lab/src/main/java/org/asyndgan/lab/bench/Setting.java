@@ -17,6 +17,9 @@ public enum Setting {
     DEFAULT(64, 1, 1, 16, 4, 3);
 
     private static final int LAYERS = 3;
+    private static final int DRAFT_SIDE = 64;
+    private static final int DRAFT_WIDTH = 32;
+    private static final int DRAFT_BATCH = 8;
 
     private final int side;
     private final int channels;
@@ -54,6 +57,7 @@ public enum Setting {
             case RESNET -> new Size(side, channels, width, blocks, batch);
             case DISCRIMINATOR, PATCH_GAN ->
                 new Size(side, channels, this == DEFAULT ? run.discriminator().width() : width, LAYERS, batch);
+            case DENOISER, SAMPLER -> new Size(DRAFT_SIDE, channels, DRAFT_WIDTH, 0, DRAFT_BATCH);
             case UNET ->
                 new Size(
                         side,

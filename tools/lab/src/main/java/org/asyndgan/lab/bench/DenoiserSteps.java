@@ -1,0 +1,54 @@
+package org.asyndgan.lab.bench;
+
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.lab.bench.Setting.Size;
+import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.nn.diffusion.DenoiserTrainer;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoisyBatch;
+
+/** The denoiser's work on the current engine, with five mask classes. */
+final class DenoiserSteps {
+
+    private static final int CLASSES = 5;
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final float[] classWeights = Diffusion.classWeights(new long[] {16, 8, 4, 2, 1});
+    private final DenoisingNetwork network;
+    private final DenoiserTrainer trainer;
+    private final FloatTensor images;
+    private final FloatTensor masks;
+    private final ClassMeans means;
+    private final int[] styles;
+
+    DenoiserSteps(Size size) {
+        int side = size.side();
+        network = new DenoisingNetwork(new Denoiser(size.channels(), CLASSES, 1, size.width()), 1);
+        trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+        images = Diffusion.clip(Diffusion.noise(random, size.batch(), size.channels(), side, side));
+        masks = EngineSteps.masks(size, CLASSES);
+        means = new ClassMeans(FloatTensor.zeros(CLASSES, size.channels()), false);
+        styles = new int[size.batch()];
+    }
+
+    void train() {
+        float[] sigmas = Diffusion.trainingLevels(random, styles.length);
+        FloatTensor noisy = Diffusion.addNoise(images, sigmas, noise());
+        network.accumulateGradients(
+                new NoisyBatch(noisy, sigmas, masks, styles, means),
+                images,
+                Diffusion.pixelWeights(masks, classWeights));
+        trainer.step(0);
+    }
+
+    void sample() {
+        Diffusion.sample(network, masks, styles, means, Diffusion.levels(Diffusion.ROUNDS), (round, sigma) -> noise());
+    }
+
+    private FloatTensor noise() {
+        return Diffusion.noise(random, images.shape());
+    }
+}
