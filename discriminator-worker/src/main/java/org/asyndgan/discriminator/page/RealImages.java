@@ -7,15 +7,18 @@ import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.Drawing;
 
 /**
  * The site's real images, for display on its own page only.
  *
- * <p>The most similar real image is found by mean squared error between 16 x 16 thumbnails.
+ * <p>The most similar real image is found by mean squared error between 16 x 16 thumbnails of the synthetic patch and of
+ * the same place in each real image.
  * This detects copies, not image quality. Thumbnails of up to {@value #MAX_COUNT} images are computed on first use.
  * Thread-safe.
  */
@@ -23,45 +26,50 @@ final class RealImages {
 
     private static final int MAX_COUNT = 2000;
 
-    private static final Resize THUMBNAIL = new Resize(16, 16);
+    private static final int MAX_PIXELS = 1 << 22;
+    private static final int SIDE = 16;
 
     private final SharedMasks masks;
-    private final boolean isRgb;
+    private final RunSettings run;
     private List<Thumbnail> thumbnails = List.of();
 
-    RealImages(SharedMasks masks, boolean isRgb) {
+    RealImages(SharedMasks masks, RunSettings run) {
         this.masks = masks;
-        this.isRgb = isRgb;
+        this.run = run;
     }
 
     /** Renders a synthetic image, its mask or a real counterpart; empty for an unknown kind. */
     Optional<byte[]> png(ScoredImage scored, String kind) {
         return switch (kind) {
-            case "synthetic" -> Optional.of(Drawing.image(scored.image(), isRgb));
-            case "real" -> Optional.of(Drawing.image(masks.sample(scored.mask()).image(), isRgb));
-            case "nearest" -> Optional.of(Drawing.image(nearest(scored).image(), isRgb));
+            case "synthetic" -> Optional.of(Drawing.image(scored.image(), run.isRgb()));
+            case "real" -> Optional.of(Drawing.image(masks.sample(scored.mask()).image(), run.isRgb()));
+            case "nearest" -> Optional.of(Drawing.image(nearest(scored).image(), run.isRgb()));
             case "mask", "overlay" ->
-                Drawing.of(kind).map(drawing -> drawing.png(masks.labels(scored.mask()), scored.image(), isRgb));
+                Drawing.of(kind).map(drawing -> drawing.png(masks.labels(scored.mask()), scored.image(), run.isRgb()));
             default -> Optional.empty();
         };
     }
 
     /** Returns the real sample most similar to a synthetic image, in the synthetic image's orientation. */
     TrainingSample nearest(ScoredImage synthetic) {
-        int flip = synthetic.mask().flip();
-        FloatTensor query = THUMBNAIL.of(new Dihedral(flip).inverse().of(synthetic.image()));
-        Comparator<Thumbnail> byDistance =
-                Comparator.comparingDouble(one -> query.plus(-1, one.pixels()).norm());
-        return masks.sample(
-                new MaskUse(Collections.min(thumbnails(), byDistance).mask(), flip));
+        MaskUse use = synthetic.mask();
+        FloatTensor query =
+                new Resize(SIDE, SIDE).of(new Dihedral(use.flip()).inverse().of(synthetic.image()));
+        Crop source = use.sourcePatch(run);
+        var place = new Crop(source.top() * SIDE / source.side(), source.left() * SIDE / source.side(), SIDE);
+        Comparator<Thumbnail> byDistance = Comparator.comparingDouble(
+                one -> query.plus(-1, place.of(one.pixels())).norm());
+        String nearest = Collections.min(thumbnails(), byDistance).mask();
+        return masks.sample(new MaskUse(nearest, use.flip(), use.top(), use.left()));
     }
 
     private synchronized List<Thumbnail> thumbnails() {
         if (thumbnails.isEmpty()) {
+            int side = SIDE * run.image().size() / run.patchSize();
             thumbnails = masks.ids().stream()
-                    .limit(MAX_COUNT)
+                    .limit(Math.min(MAX_COUNT, MAX_PIXELS / (side * side)))
                     .map(id -> new Thumbnail(
-                            id, THUMBNAIL.of(masks.sample(new MaskUse(id, 0)).image())))
+                            id, new Resize(side, side).of(masks.wholeSample(id).image())))
                     .toList();
         }
         return thumbnails;

@@ -51,7 +51,7 @@ public final class SiteView {
         }
         refusals.remove(run.name());
         shown.state = "connecting";
-        shown.real = Optional.of(new RealImages(masks, run.isRgb()));
+        shown.real = Optional.of(new RealImages(masks, run));
         shown.facts = new Facts(
                 run.name(),
                 masks.site().slug(),

@@ -218,7 +218,7 @@ final class DryRun {
                         + statistics(properties, run, manifest.statistics())
                         + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().hasPartialLabels()
-                                ? " Its masks tell which classes and slices are not annotated, and its gradients, which are zero there, the outline of ignored regions."
+                                ? " Its masks tell which classes and slices are not annotated. They and its gradients, which are zero there, also give the outline of ignored regions."
                                 : "")
                         + (images.dataset().missingChannels().isEmpty()
                                 ? ""

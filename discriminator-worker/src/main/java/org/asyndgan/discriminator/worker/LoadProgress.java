@@ -23,11 +23,14 @@ final class LoadProgress implements InspectedSite.Listener {
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
     private static final int MAX_ZOOM = 8;
 
-    /** Heap for a mask's id, patch and place in the cache. */
+    /** Heap for a mask's id and place in the cache. */
     private static final long MASK_BYTES = 1024;
 
-    /** Heap for one channel of a patch in the copy check's index. */
-    private static final long SKETCH_BYTES = 256;
+    /** Heap for one channel of a mask in the copy check's index without its sketch. */
+    private static final long VIEW_BYTES = 192;
+
+    /** Heap for the sketch of an area of the size of a patch. */
+    private static final long SKETCH_BYTES = 64;
 
     private final RunSettings run;
     private final int total;
@@ -88,7 +91,8 @@ final class LoadProgress implements InspectedSite.Listener {
     }
 
     long heapBytes() {
-        return masks * (MASK_BYTES + SKETCH_BYTES * run.channels());
+        long sketch = SKETCH_BYTES * run.image().size() * run.image().size() / run.patchSize() / run.patchSize();
+        return masks * (MASK_BYTES + (VIEW_BYTES + sketch) * run.channels());
     }
 
     SiteImages.CaseSize smallest() {

@@ -185,7 +185,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             }
         }
         LOG.info(
-                "Selecting patches run={} images={}",
+                "Preparing the masks run={} images={}",
                 images.run().name(),
                 images.dataset().trainSize());
         SharedMasks masks = images.shared(properties, secret);

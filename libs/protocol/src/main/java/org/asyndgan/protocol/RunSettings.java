@@ -230,6 +230,11 @@ public record RunSettings(
         return new int[] {DRAFT_BATCH_SIZE, channels(), draftSize(), draftSize()};
     }
 
+    /** Whether the GAN trains on parts of the images. */
+    public boolean hasPatches() {
+        return patchSize() < image.size();
+    }
+
     /** The side of what the U-Nets train on. They must recognise organs, and so need more context than the GAN. */
     public int uNetPatchSize() {
         return Math.min(image.size(), 2 * patchSize());

@@ -2,7 +2,6 @@ package org.asyndgan.protocol;
 
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 
@@ -10,12 +9,18 @@ import org.asyndgan.imaging.image.PackedLabels;
  * A mask that a site shares with the generator.
  *
  * @param id unique in the run; reveals nothing about the file or patient without the site's secret
- * @param patch the part of the mask that is used in training, chosen by the site
  * @param slice empty for a picture, or if the site withholds the order of its slices
  * @param incomplete the classes that the real image may show where the mask does not have them
+ * @param unknown 1 at each pixel that the discriminator ignores, so that no patch is placed there; empty if there is
+ *     none, or if the run has no patches
  */
 public record SharedMask(
-        SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice, Set<Integer> incomplete) {
+        SiteId site,
+        String id,
+        LabelMap labels,
+        Optional<SlicePosition> slice,
+        Set<Integer> incomplete,
+        Optional<LabelMap> unknown) {
 
     /** The budget for the {@link #packedBytes} of one site. */
     public static final long MAX_BYTES_PER_SITE = 4L << 30;
@@ -32,13 +37,13 @@ public record SharedMask(
     }
 
     /** Creates a fully annotated mask. */
-    public SharedMask(SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice) {
-        this(site, id, labels, patch, slice, Set.of());
+    public SharedMask(SiteId site, String id, LabelMap labels, Optional<SlicePosition> slice) {
+        this(site, id, labels, slice, Set.of(), Optional.empty());
     }
 
-    /** Creates the mask of a picture that is trained on whole. */
+    /** Creates the mask of a picture. */
     public SharedMask(SiteId site, String id, LabelMap labels) {
-        this(site, id, labels, new Crop(0, 0, labels.height()), Optional.empty());
+        this(site, id, labels, Optional.empty());
     }
 
     /** The maximum number of masks per site: 200,000 up to 512 x 512 pixels, and as many pixels in larger masks. */
@@ -47,13 +52,9 @@ public record SharedMask(
                 MAX_MASKS, MAX_PIXELS / run.image().size() / run.image().size());
     }
 
-    /** The labels inside the patch. */
-    public LabelMap patchLabels() {
-        return patch.of(labels);
-    }
-
-    /** The size of the labels on the generator's disk. */
+    /** The size of the labels and the unknown pixels on the generator's disk. */
     public int packedBytes() {
-        return PackedLabels.of(labels).bytes();
+        return PackedLabels.of(labels).bytes()
+                + unknown.map(pixels -> PackedLabels.of(pixels).bytes()).orElse(0);
     }
 }

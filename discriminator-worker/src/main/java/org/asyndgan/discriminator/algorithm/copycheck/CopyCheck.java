@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +12,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -27,7 +30,8 @@ import org.asyndgan.protocol.SyntheticBatch;
  * <p>Every synthetic image is compared with every real view by its {@link ImageSketch}, under the run's symmetries and
  * mirroring, and shifted by up to 3/64 of its side. The closest views, and the view that belongs to the image's own
  * mask, are then compared by correlating the detail that the mask does not explain ({@link ImageDetail}). Nothing is
- * sampled, so there is no gap that the centre could predict.
+ * sampled, so there is no gap that the centre could predict. A patch is compared with the same place in each real view,
+ * after that view is flipped.
  *
  * <p>Thresholds are calibrated on r, the correlation that one in ten real images reaches with its nearest neighbour
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2, and at least 0.8 (0.9 for a
@@ -74,16 +78,16 @@ public final class CopyCheck {
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
-    /** Views per channel whose detail, about 60 kB, is kept. The others' is computed whenever it is needed. */
+    /** Views per channel whose detail, about 60 kB, is kept. That of the others, and of patches, is computed whenever it is needed. */
     static final int KEPT_DETAILS = 256;
 
     /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
     private final Mode mode;
+    private final RunSettings run;
     private final SharedMasks masks;
     private final List<Dihedral> symmetries;
-    private final boolean isRgb;
     private final List<Channel> channels = new ArrayList<>();
 
     /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
@@ -101,8 +105,8 @@ public final class CopyCheck {
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
-        this.isRgb = run.isRgb();
-        for (List<View> views : viewsByChannel(isRgb ? 1 : run.channels(), patients)) {
+        this.run = run;
+        for (List<View> views : viewsByChannel(run.isRgb() ? 1 : run.channels(), patients)) {
             channels.add(calibrated(views.get(0).channel(), views));
         }
         this.threshold = lowestThreshold();
@@ -112,7 +116,7 @@ public final class CopyCheck {
         this.mode = indexed.mode;
         this.symmetries = indexed.symmetries;
         this.masks = indexed.masks;
-        this.isRgb = indexed.isRgb;
+        this.run = indexed.run;
         this.channels.addAll(indexed.channels);
         this.threshold = lowestThreshold();
     }
@@ -130,22 +134,31 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                TrainingSample real = masks.sample(new MaskUse(id, 0));
-                FloatTensor patch = known(real);
+                TrainingSample real = masks.wholeSample(id);
+                FloatTensor known = known(real);
                 for (int channel = 0; channel < channelCount; channel++) {
-                    GreyGrid grid = grid(patch, channel);
-                    if (grid.content() >= MIN_CONTENT) {
-                        var sketch = new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)));
+                    GreyGrid grid = grid(known, channel);
+                    if (hasContent(run, grid)) {
+                        float[] means = GreyGrid.resampled(known, channel, run.isRgb() ? known.dim(0) : 1, cells());
                         List<View> ofChannel = views.computeIfAbsent(channel, first -> new ArrayList<>());
-                        ImageDetail detail =
-                                ofChannel.size() < KEPT_DETAILS ? new ImageDetail(grid, real.labels()) : null;
-                        ofChannel.add(
-                                new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT, detail));
+                        RealPatch kept =
+                                !run.hasPatches() && ofChannel.size() < KEPT_DETAILS ? RealPatch.of(grid, real) : null;
+                        ofChannel.add(new View(id, channel, image, patient, new SketchMap(means, cells()), kept));
                     }
                 }
             }
         }
         return views.values();
+    }
+
+    /** Whether a whole view has enough content for one patch. */
+    private static boolean hasContent(RunSettings run, GreyGrid whole) {
+        return whole.content() * Math.pow((double) run.image().size() / run.patchSize(), 2) >= MIN_CONTENT;
+    }
+
+    /** The side of a {@link SketchMap}. */
+    private int cells() {
+        return Math.round((float) ImageSketch.SIDE * run.image().size() / run.patchSize());
     }
 
     private Channel calibrated(int index, List<View> views) {
@@ -182,8 +195,8 @@ public final class CopyCheck {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
-        GreyGrid grid = grid(known(masks.sample(new MaskUse(view.mask(), 0))), view.channel());
-        return matches(grid, others, view.mask()).stream()
+        MaskUse use = masks.randomUse(view.mask(), Dihedral.IDENTITY, new Seed(view.image()).random());
+        return matches(grid(known(masks.sample(use)), view.channel()), others, use).stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
                 .max()
@@ -211,15 +224,15 @@ public final class CopyCheck {
         List<Alarm> raised = new ArrayList<>();
         List<TrainingSample> samples = masks.samplesOf(batch);
         for (int row = 0; row < batch.size(); row++) {
-            String mask = batch.masks().get(row).mask();
+            MaskUse use = batch.masks().get(row);
             FloatTensor image = known(samples.get(row));
             for (Channel channel : channels) {
-                for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
+                for (Match match : matches(grid(image, channel.index()), channel.views(), use)) {
                     if (match.correlation() > closest) {
                         closest = match.correlation();
-                        threshold = channel.copyThreshold(match.view());
+                        threshold = channel.copyThreshold(match);
                     }
-                    judge(match, mask, channel).ifPresent(raised::add);
+                    judge(match, use.mask(), channel).ifPresent(raised::add);
                 }
             }
             if (++images % masks.count() == 0) {
@@ -231,7 +244,7 @@ public final class CopyCheck {
     }
 
     private Optional<Alarm> judge(Match match, String mask, Channel channel) {
-        double copyThreshold = channel.copyThreshold(match.view());
+        double copyThreshold = channel.copyThreshold(match);
         int image = match.view().image();
         if (match.correlation() >= copyThreshold) {
             return Optional.of(new Alarm(Kind.COPY, image, match.correlation(), copyThreshold));
@@ -263,10 +276,10 @@ public final class CopyCheck {
     public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) {
         int[] covered = new int[run.isRgb() ? 1 : run.channels()];
         for (String id : masks.ids()) {
-            FloatTensor image = known(masks.sample(new MaskUse(id, 0)));
+            FloatTensor image = known(masks.wholeSample(id));
             for (int channel = 0; channel < covered.length; channel++) {
                 GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
-                covered[channel] += grid.content() >= MIN_CONTENT ? 1 : 0;
+                covered[channel] += hasContent(run, grid) ? 1 : 0;
                 if (isEnough(covered[channel], masks)) {
                     return false;
                 }
@@ -293,10 +306,11 @@ public final class CopyCheck {
     }
 
     /** Correlates an image with the view of its own mask and with the closest competing views. */
-    private List<Match> matches(GreyGrid image, List<View> among, String ownMask) {
-        List<Pose> poses = poses(image);
+    private List<Match> matches(GreyGrid image, List<View> among, MaskUse use) {
+        String ownMask = use.mask();
+        List<Orientation> orientations = orientations(image, use);
         List<Candidate> candidates = among.stream()
-                .map(view -> new Candidate(view, bestSimilarity(view, poses)))
+                .map(view -> new Candidate(view, bestSimilarity(view, orientations)))
                 .toList();
         Optional<Candidate> own = candidates.stream()
                 .filter(candidate -> candidate.view().mask().equals(ownMask))
@@ -314,47 +328,84 @@ public final class CopyCheck {
             }
         }
         return Stream.concat(own.stream(), rivals.stream())
-                .map(candidate -> match(image, poses, candidate.view()))
+                .map(candidate -> match(orientations, candidate.view()))
                 .toList();
     }
 
-    private List<Pose> poses(GreyGrid image) {
-        List<Pose> poses = new ArrayList<>();
-        for (int top : SHIFTS) {
-            for (int left : SHIFTS) {
-                FloatTensor cells = ImageSketch.cells(image.shifted(top, left));
-                for (Dihedral symmetry : symmetries) {
-                    poses.add(new Pose(top, left, symmetry, new ImageSketch(symmetry.of(cells))));
-                }
-            }
-        }
-        return poses;
+    /** Undoes each of the run's symmetries, and the flip that the batch claims, which the centre is free to choose. */
+    private List<Orientation> orientations(GreyGrid image, MaskUse use) {
+        return Stream.concat(symmetries.stream(), Stream.of(new Dihedral(use.flip()).inverse()))
+                .distinct()
+                .map(symmetry -> orientation(
+                        image.posed(0, 0, symmetry),
+                        symmetry.of(use.patch(run), run.image().size())))
+                .toList();
     }
 
-    private static float bestSimilarity(View view, List<Pose> poses) {
+    private Orientation orientation(GreyGrid image, Crop place) {
+        int row = nearestCell(place.top());
+        int column = nearestCell(place.left());
+        GreyGrid onCells =
+                image.posed(shiftToCell(place.top(), row), shiftToCell(place.left(), column), Dihedral.IDENTITY);
+        List<Shift> shifts = new ArrayList<>();
+        for (int top : SHIFTS) {
+            for (int left : SHIFTS) {
+                shifts.add(new Shift(top, left, ImageSketch.of(onCells.shifted(top, left))));
+            }
+        }
+        return new Orientation(image, place, row, column, shifts);
+    }
+
+    private int nearestCell(int pixel) {
+        return Math.min(
+                cells() - ImageSketch.SIDE,
+                Math.round((float) pixel * cells() / run.image().size()));
+    }
+
+    /** The distance from a pixel to the start of a cell, in pixels of a {@link GreyGrid}. */
+    private int shiftToCell(int pixel, int cell) {
+        int shift = Math.round((float) (cell * run.image().size() / cells() - pixel) * GreyGrid.SIDE / run.patchSize());
+        return Math.max(-GreyGrid.MAX_SHIFT, Math.min(GreyGrid.MAX_SHIFT, shift));
+    }
+
+    private static float bestSimilarity(View view, List<Orientation> orientations) {
         float highest = 0;
-        for (Pose pose : poses) {
-            float similarity = view.sketch().similarity(pose.sketch());
-            highest = similarity > highest ? similarity : highest;
+        for (Orientation orientation : orientations) {
+            ImageSketch real = orientation.sketchOf(view);
+            for (Shift shift : orientation.shifts()) {
+                float similarity = real.similarity(shift.sketch());
+                highest = similarity > highest ? similarity : highest;
+            }
         }
         return highest;
     }
 
-    private Match match(GreyGrid image, List<Pose> poses, View view) {
-        List<GreyGrid> posed = poses.stream()
-                .sorted(Comparator.comparingDouble(pose -> -view.sketch().similarity(pose.sketch())))
+    private Match match(List<Orientation> orientations, View view) {
+        List<Pose> poses = new ArrayList<>();
+        for (Orientation orientation : orientations) {
+            ImageSketch real = orientation.sketchOf(view);
+            orientation
+                    .shifts()
+                    .forEach(shift -> poses.add(new Pose(orientation, shift, real.similarity(shift.sketch()))));
+        }
+        Map<Crop, List<GreyGrid>> byPlace = new LinkedHashMap<>();
+        poses.stream()
+                .sorted(Comparator.comparingDouble(Pose::similarity).reversed())
                 .limit(POSES)
-                .map(pose -> image.posed(pose.top(), pose.left(), pose.symmetry()))
-                .toList();
-        return new Match(view, detail(view).correlation(posed));
+                .forEach(pose -> byPlace.computeIfAbsent(pose.orientation().place(), first -> new ArrayList<>())
+                        .add(pose.image()));
+        return byPlace.entrySet().stream()
+                .map(entry -> patch(view, entry.getKey()).match(view, entry.getValue()))
+                .max(Comparator.comparingDouble(Match::correlation))
+                .orElseThrow();
     }
 
-    private ImageDetail detail(View view) {
-        if (view.detailOrNull() != null) {
-            return view.detailOrNull();
+    private RealPatch patch(View view, Crop place) {
+        if (view.keptOrNull() != null) {
+            return view.keptOrNull();
         }
-        TrainingSample real = masks.sample(new MaskUse(view.mask(), 0));
-        return new ImageDetail(grid(known(real), view.channel()), real.labels());
+        TrainingSample real = masks.sample(new MaskUse(view.mask(), 0, place.top(), place.left()));
+        return RealPatch.of(grid(known(real), view.channel()), real);
     }
 
     /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
@@ -380,7 +431,7 @@ public final class CopyCheck {
     }
 
     private GreyGrid grid(FloatTensor image, int channel) {
-        return GreyGrid.of(image, channel, isRgb ? image.dim(0) : 1);
+        return GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
     }
 
     /** What a site does about an alarm. */
@@ -428,27 +479,45 @@ public final class CopyCheck {
         public static final State INITIAL = new State(0, Map.of());
     }
 
-    /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
+    /** One channel of the real image of a shared mask. An uncropped image has a single view. */
     private record View(
-            String mask,
-            int channel,
-            int image,
-            String patient,
-            ImageSketch sketch,
-            boolean isSparse,
-            ImageDetail detailOrNull) {}
+            String mask, int channel, int image, String patient, SketchMap sketches, RealPatch keptOrNull) {}
 
-    /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
-    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {
-        double copyThreshold(View view) {
-            return view.isSparse() ? Math.max(copyThreshold, MIN_SPARSE_COPY) : copyThreshold;
+    /** The part of a view that an image is compared with. */
+    private record RealPatch(ImageDetail detail, int content) {
+
+        static RealPatch of(GreyGrid grid, TrainingSample real) {
+            return new RealPatch(new ImageDetail(grid, real.labels()), grid.content());
+        }
+
+        Match match(View view, List<GreyGrid> poses) {
+            return new Match(view, content < MIN_CONTENT ? 0 : detail.correlation(poses), content < SPARSE_CONTENT);
         }
     }
 
-    /** A synthetic image, shifted and then flipped or rotated. */
-    private record Pose(int top, int left, Dihedral symmetry, ImageSketch sketch) {}
+    /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
+    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {
+        double copyThreshold(Match match) {
+            return match.isSparse() ? Math.max(copyThreshold, MIN_SPARSE_COPY) : copyThreshold;
+        }
+    }
+
+    /** A flipped or rotated synthetic image, its place in the real views, and the cell nearest to that place. */
+    private record Orientation(GreyGrid image, Crop place, int row, int column, List<Shift> shifts) {
+        ImageSketch sketchOf(View view) {
+            return view.sketches().at(row, column);
+        }
+    }
+
+    private record Shift(int top, int left, ImageSketch sketch) {}
+
+    private record Pose(Orientation orientation, Shift shift, float similarity) {
+        GreyGrid image() {
+            return orientation.image().posed(shift.top(), shift.left(), Dihedral.IDENTITY);
+        }
+    }
 
     private record Candidate(View view, float similarity) {}
 
-    private record Match(View view, double correlation) {}
+    private record Match(View view, double correlation, boolean isSparse) {}
 }

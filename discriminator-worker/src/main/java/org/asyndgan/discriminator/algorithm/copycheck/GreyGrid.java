@@ -30,13 +30,18 @@ final class GreyGrid {
 
     /** Converts a square image [C, N, N] by averaging a range of its channels and resampling it by area. */
     static GreyGrid of(FloatTensor image, int firstChannel, int channels) {
+        return new GreyGrid(resampled(image, firstChannel, channels, SIDE));
+    }
+
+    /** Converts an image as {@link #of} does, but to the row-major pixels of a square of any side. */
+    static float[] resampled(FloatTensor image, int firstChannel, int channels, int side) {
         int size = image.dim(1);
-        float[] pixels = new float[SIDE * SIDE];
+        float[] pixels = new float[side * side];
         float[] row = new float[size];
         float[] sums = new float[size];
-        for (int y = 0; y < SIDE; y++) {
-            int top = y * size / SIDE;
-            int bottom = Math.max(top + 1, (y + 1) * size / SIDE);
+        for (int y = 0; y < side; y++) {
+            int top = y * size / side;
+            int bottom = Math.max(top + 1, (y + 1) * size / side);
             Arrays.fill(sums, 0);
             for (int c = firstChannel; c < firstChannel + channels; c++) {
                 for (int source = top; source < bottom; source++) {
@@ -44,9 +49,9 @@ final class GreyGrid {
                     add(row, sums);
                 }
             }
-            resampleRow(sums, channels * (bottom - top), pixels, y * SIDE);
+            resampleRow(sums, channels * (bottom - top), pixels, y, side);
         }
-        return new GreyGrid(pixels);
+        return pixels;
     }
 
     private static void add(float[] row, float[] sums) {
@@ -55,15 +60,15 @@ final class GreyGrid {
         }
     }
 
-    private static void resampleRow(float[] sums, int summedRows, float[] pixels, int first) {
-        for (int x = 0; x < SIDE; x++) {
-            int left = x * sums.length / SIDE;
-            int right = Math.max(left + 1, (x + 1) * sums.length / SIDE);
+    private static void resampleRow(float[] sums, int summedRows, float[] pixels, int y, int side) {
+        for (int x = 0; x < side; x++) {
+            int left = x * sums.length / side;
+            int right = Math.max(left + 1, (x + 1) * sums.length / side);
             float sum = 0;
             for (int source = left; source < right; source++) {
                 sum += sums[source];
             }
-            pixels[first + x] = sum / (summedRows * (right - left));
+            pixels[y * side + x] = sum / (summedRows * (right - left));
         }
     }
 

@@ -115,7 +115,7 @@ final class DpSgdStep {
 
     /**
      * Poisson-samples the units and returns one sample from each. Every unit consumes exactly one random number, which
-     * also determines its view, orientation and augmentation, so removing a unit changes the sum by at most C.
+     * also determines its view, orientation, patch and augmentation, so removing a unit changes the sum by at most C.
      */
     List<AugmentedSample> poissonSample(RandomGenerator keyedRandom) {
         List<AugmentedSample> samples = new ArrayList<>();

@@ -31,7 +31,7 @@ public record InputHashChain(String hash) {
         return new InputHashChain(HexFormat.of().formatHex(digest.digest()));
     }
 
-    /** Extends the chain with a batch's id, version, masks and images. */
+    /** Extends the chain with a batch's id, version, masks, patch positions and images. */
     public InputHashChain then(SyntheticBatch batch) {
         MessageDigest digest = Sha256.newDigest();
         digest.update(bytes());
@@ -42,6 +42,10 @@ public record InputHashChain(String hash) {
         for (MaskUse use : batch.masks()) {
             digest.update(use.mask().getBytes(StandardCharsets.UTF_8));
             digest.update((byte) use.flip());
+            digest.update(ByteBuffer.allocate(2 * Integer.BYTES)
+                    .putInt(use.top())
+                    .putInt(use.left())
+                    .flip());
         }
         ByteBuffer images = ByteBuffer.allocate(batch.images().size() * Float.BYTES);
         images.asFloatBuffer().put(batch.images().buffer());

@@ -10,7 +10,6 @@ import org.asyndgan.base.Prefetcher;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 
 /** Selects the real samples that D is trained on. The generator cannot influence the selection. */
@@ -43,10 +42,10 @@ public interface RealSamples {
         return new Prefetcher<>(direct::at, 1)::get;
     }
 
-    /** Returns a mask's real sample in a random orientation that the run allows, augmented if enabled. */
+    /** Returns a random patch of a mask's real sample, in a random orientation that the run allows, augmented if enabled. */
     static AugmentedSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
-        TrainingSample sample = masks.sample(
-                new MaskUse(mask, run.image().symmetry().sample(random).element()));
+        TrainingSample sample =
+                masks.sample(masks.randomUse(mask, run.image().symmetry().sample(random), random));
         return AugmentedSample.of(run, sample, random);
     }
 }

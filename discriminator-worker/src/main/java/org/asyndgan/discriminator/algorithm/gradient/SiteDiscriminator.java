@@ -236,6 +236,9 @@ public final class SiteDiscriminator {
         if (!batch.masks().stream().allMatch(use -> masks.contains(use.mask()))) {
             return Optional.of("names a mask that this site has not shared");
         }
+        if (!batch.masks().stream().allMatch(use -> use.fits(run))) {
+            return Optional.of("has a patch that is not inside its mask");
+        }
         if (version.step() >= run.steps()) {
             return Optional.of("is from step " + version.step() + ", but the run ends at step " + run.steps());
         }

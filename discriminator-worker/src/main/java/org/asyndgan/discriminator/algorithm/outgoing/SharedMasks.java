@@ -26,11 +26,9 @@ import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.ClassStatistics;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -74,7 +72,7 @@ public final class SharedMasks {
      *
      * @param dataset the data set, without augmentation, because each use of a mask chooses its own orientation
      * @param secret known to this site alone, at least 16 bytes
-     * @param seed determines the positions of the patches
+     * @param seed determines the positions of the views in larger images
      */
     public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, RunSettings run, Seed seed) {
         int viewsPerCase = run.image().views();
@@ -92,14 +90,12 @@ public final class SharedMasks {
                 int number = caseIndex * viewsPerCase + view;
                 int first = dataset.firstSlice(caseIndex);
                 long window = seed.at((long) first * viewsPerCase + view).value();
-                LabelMap mask = dataset.mask(caseIndex, window);
-                Unlabelled unlabelled = unknownToGan(dataset.unlabelled(caseIndex, window, whole(mask)), mask);
-                Crop patch = annotatedPatch(mask, unlabelled, seed.at("patch").at(number));
-                addToTotals(mask, patch);
                 // Further views would show the centre the same volume again.
                 Optional<SlicePosition> slice =
                         run.asksForVolumes() && view == 0 ? Optional.of(position(caseIndex, secret)) : Optional.empty();
-                views.put(id("asyndgan mask", secret, number), new View(caseIndex, window, patch, slice));
+                String id = id("asyndgan mask", secret, number);
+                views.put(id, new View(caseIndex, window, slice));
+                addToTotals(id, seed.at("patch").at(number));
             }
         }
     }
@@ -115,8 +111,8 @@ public final class SharedMasks {
         this.packedBytes = masks.packedBytes;
     }
 
-    private static Crop whole(LabelMap mask) {
-        return new Crop(0, 0, mask.height());
+    private Crop whole() {
+        return new Crop(0, 0, run.image().size());
     }
 
     /** Marks all pixels of a real sample as unknown that the GAN must not learn from. */
@@ -132,18 +128,13 @@ public final class SharedMasks {
         return unlabelled.withHostsUnknown(run.classLayout().toLabels(mask));
     }
 
-    /** Replaces a patch that is mostly unknown by one around an annotated pixel. */
-    public Crop annotatedPatch(LabelMap mask, Unlabelled unlabelled, Seed seed) {
-        Crop patch = patchOf(run, mask, seed);
-        if (2 * unlabelled.transformed(patch::of).unknownPixels() <= patch.side() * patch.side()) {
-            return patch;
-        }
-        return Crop.around(unlabelled.pixelsOrNull().mapped(unknown -> 1 - unknown), 1, patch.side(), seed.random());
-    }
-
-    private void addToTotals(LabelMap mask, Crop patch) {
-        packedBytes += PackedLabels.of(mask).bytes();
-        int[] counts = patch.of(mask).histogram();
+    private void addToTotals(String id, Seed seed) {
+        SharedMask mask = shared(id);
+        packedBytes += mask.packedBytes();
+        var unknown = new Unlabelled(Map.of(), mask.unknown().orElse(null));
+        int[] counts = Crop.classFirst(mask.labels(), unknown, run.patchSize(), seed.random())
+                .of(mask.labels())
+                .histogram();
         pixels = Arrays.copyOf(pixels, counts.length);
         for (int k = 0; k < counts.length; k++) {
             pixels[k] += counts[k];
@@ -160,21 +151,6 @@ public final class SharedMasks {
         return new SharedMasks(site, dataset, secret, run, windows);
     }
 
-    /** Chooses the part of a mask to train on: a third of the patches show a label if there is one, the others any part of the body. */
-    public static Crop patchOf(RunSettings run, LabelMap mask, Seed seed) {
-        if (mask.height() <= run.patchSize()) {
-            return new Crop(0, 0, mask.height());
-        }
-        SplittableRandom random = seed.random();
-        int firstLabel = run.classLayout().firstLabelled();
-        int[] areas = mask.histogram();
-        if (random.nextInt(3) == 0 && Arrays.stream(areas).skip(firstLabel).sum() > 0) {
-            return Crop.around(mask, firstLabel, run.patchSize(), random);
-        }
-        boolean hasBody = run.image().body() && areas[BodyMask.BODY] > 0;
-        return Crop.around(mask, hasBody ? BodyMask.BODY : 0, run.patchSize(), random);
-    }
-
     private SlicePosition position(int image, byte[] secret) {
         int first = dataset.firstSlice(image);
         long volume = HexFormat.fromHexDigitsToLong(id("asyndgan volume", secret, first), 0, 2 * Long.BYTES);
@@ -188,7 +164,7 @@ public final class SharedMasks {
     /** Returns a copy that does not tell which slices form a volume. */
     public SharedMasks withoutSliceOrder() {
         SharedMasks copy = new SharedMasks(this, statistics);
-        copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), view.patch(), Optional.empty()));
+        copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), Optional.empty()));
         return copy;
     }
 
@@ -200,16 +176,14 @@ public final class SharedMasks {
         return new SharedMasks(this, measure(run));
     }
 
-    /** Measures the crops that the discriminator sees, without publishing anything. */
+    /** Measures the whole images, without publishing anything. */
     public ClassStatistics measure(RunSettings run) {
         List<List<String>> ids = idsOfCases();
         var estimator = new StatisticsEstimator(run.classes(), run.channels());
         for (List<Integer> images : dataset.imagesByPatient()) {
-            List<MaskUse> uses = images.stream()
-                    .flatMap(image -> ids.get(image).stream())
-                    .map(id -> new MaskUse(id, 0))
-                    .toList();
-            estimator.addPatient(() -> uses.stream().map(this::sample));
+            List<String> ofPatient =
+                    images.stream().flatMap(image -> ids.get(image).stream()).toList();
+            estimator.addPatient(() -> ofPatient.stream().map(this::wholeSample));
         }
         return estimator.estimate(dataset::hasChannel);
     }
@@ -262,15 +236,20 @@ public final class SharedMasks {
     /** All masks, sorted by id, which is unrelated to file order. */
     public List<SharedMask> all() {
         List<String> ids = ids();
-        return new LazyList<>(ids.size(), i -> {
-            View view = views.get(ids.get(i));
-            LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
-            return new SharedMask(site, ids.get(i), mask, view.patch(), view.slice(), incompleteClasses(view, mask));
-        });
+        return new LazyList<>(ids.size(), i -> shared(ids.get(i)));
     }
 
-    private Set<Integer> incompleteClasses(View view, LabelMap mask) {
-        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole(mask));
+    private SharedMask shared(String id) {
+        View view = views.get(id);
+        LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole());
+        Optional<LabelMap> unknown = run.hasPatches()
+                ? Optional.ofNullable(unknownToGan(unlabelled, mask).pixelsOrNull())
+                : Optional.empty();
+        return new SharedMask(site, id, mask, view.slice(), incompleteClasses(unlabelled, mask), unknown);
+    }
+
+    private Set<Integer> incompleteClasses(Unlabelled unlabelled, LabelMap mask) {
         boolean isCut = unlabelled.unknownPixels() > MAX_UNKNOWN * mask.size();
         return IntStream.range(1, run.image().labels().size())
                 .filter(k -> isCut || unlabelled.hosts().containsKey(k))
@@ -278,7 +257,7 @@ public final class SharedMasks {
                 .collect(Collectors.toSet());
     }
 
-    /** The total number of pixels in each of the K classes, over all patches. */
+    /** The total number of pixels in each of the K classes, over one random patch of each mask. */
     public long[] pixels() {
         return pixels.clone();
     }
@@ -313,10 +292,22 @@ public final class SharedMasks {
         return views.containsKey(mask);
     }
 
+    /** Samples a patch of a mask, by the rule by which the centre samples those of the synthetic images. */
+    public MaskUse randomUse(String mask, Dihedral flip, SplittableRandom random) {
+        var use = new MaskUse(mask, flip.element());
+        if (!run.hasPatches()) {
+            return use;
+        }
+        View view = views.get(mask);
+        LabelMap labels = dataset.mask(view.caseIndex(), view.seed());
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole());
+        return use.withRandomPatch(run, labels, unknownToGan(unlabelled, labels), random);
+    }
+
     /** Returns a mask's patch in the orientation in which it was used. */
     public LabelMap labels(MaskUse use) {
         View view = views.get(use.mask());
-        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed(), view.patch()));
+        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed(), use.sourcePatch(run)));
     }
 
     /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
@@ -331,7 +322,7 @@ public final class SharedMasks {
     private TrainingSample sampleOf(FloatTensor synthetic, MaskUse use) {
         View view = views.get(use.mask());
         LabelMap labels = labels(use);
-        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), view.patch())
+        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), use.sourcePatch(run))
                 .transformed(new Dihedral(use.flip())::of);
         return new TrainingSample(synthetic, labels, unknownToGan(unlabelled, labels));
     }
@@ -339,10 +330,16 @@ public final class SharedMasks {
     /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */
     public TrainingSample sample(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample sample = dataset.eightBitSample(view.caseIndex(), view.seed(), view.patch());
+        TrainingSample sample = dataset.eightBitSample(view.caseIndex(), view.seed(), use.sourcePatch(run));
         Dihedral symmetry = new Dihedral(use.flip());
         return asTrainedOn(sample).transformed(symmetry::of, symmetry::of);
     }
 
-    private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}
+    /** Returns the whole real sample of a mask as it was shared, with the image quantised to 8 bits. */
+    public TrainingSample wholeSample(String mask) {
+        View view = views.get(mask);
+        return asTrainedOn(dataset.eightBitSample(view.caseIndex(), view.seed(), whole()));
+    }
+
+    private record View(int caseIndex, long seed, Optional<SlicePosition> slice) {}
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -24,6 +25,7 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,32 @@ class CopyCheckTest {
                         .check(other.batch(0, 0, copy))
                         .map(Alarm::image))
                 .hasValue(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128, 64", "200, 96", "64, 32"})
+    void findsACopiedPatchAtAnyPositionUnderAnyMask(int size, int patch) {
+        RunSettings run = RUN.with(Map.of(
+                "image.size", size, "image.patch", patch, "generator.kind", "REFINER", "image.symmetry", "DIHEDRAL"));
+        TexturedSite large = TexturedSite.of(run, PATIENTS);
+        CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+        var random = new SplittableRandom(1);
+        List<String> ids =
+                large.masks().idsOfCases().stream().map(one -> one.get(0)).toList();
+
+        for (int image = 0; image < PATIENTS; image++) {
+            MaskUse copied = large.masks().randomUse(ids.get(image), new Dihedral(image % 8), random);
+            var claimed = new MaskUse(ids.get(random.nextInt(PATIENTS)), 0, copied.top(), copied.left());
+            FloatTensor honest = copied.patch(run)
+                    .of(new Dihedral(copied.flip())
+                            .of(head(run, image, 100 + image).image()));
+            FloatTensor copy = noisy(large.masks().sample(copied).image().times(0.8), 0.02);
+
+            assertThat(ofLarge.check(large.batch(0, copied, honest))).isEmpty();
+            assertThat(ofLarge.check(large.batch(0, claimed, copy)).map(Alarm::image))
+                    .as("%s", copied)
+                    .hasValue(image);
+        }
     }
 
     @Test

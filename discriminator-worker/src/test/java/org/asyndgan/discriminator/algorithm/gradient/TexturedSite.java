@@ -63,7 +63,10 @@ public record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks mas
 
     /** A batch of images [C, N, N], all under the mask of one real image. */
     public SyntheticBatch batch(int step, int maskOf, FloatTensor... images) {
-        MaskUse mask = new MaskUse(masks.idsOfCases().get(maskOf).get(0), 0);
+        return batch(step, new MaskUse(masks.idsOfCases().get(maskOf).get(0), 0), images);
+    }
+
+    public SyntheticBatch batch(int step, MaskUse mask, FloatTensor... images) {
         List<FloatTensor> rows = List.of(images).stream()
                 .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
                 .toList();

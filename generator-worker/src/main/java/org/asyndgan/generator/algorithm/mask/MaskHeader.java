@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.Optional;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SlicePosition;
@@ -25,7 +24,7 @@ record MaskHeader(
         int height,
         int width,
         int classes,
-        Crop patch,
+        boolean hasUnknown,
         Optional<SlicePosition> slice,
         BitSet incomplete) {
 
@@ -39,7 +38,7 @@ record MaskHeader(
                 labels.height(),
                 labels.width(),
                 labels.classes(),
-                mask.patch(),
+                mask.unknown().isPresent(),
                 mask.slice(),
                 incomplete);
     }
@@ -52,9 +51,7 @@ record MaskHeader(
             out.writeInt(height);
             out.writeInt(width);
             out.writeInt(classes);
-            out.writeInt(patch.top());
-            out.writeInt(patch.left());
-            out.writeInt(patch.side());
+            out.writeBoolean(hasUnknown);
             out.writeBoolean(slice.isPresent());
             if (slice.isPresent()) {
                 out.writeLong(slice.get().volume());
@@ -75,12 +72,12 @@ record MaskHeader(
             int height = in.readInt();
             int width = in.readInt();
             int classes = in.readInt();
-            Crop patch = new Crop(in.readInt(), in.readInt(), in.readInt());
+            boolean hasUnknown = in.readBoolean();
             Optional<SlicePosition> slice = in.readBoolean()
                     ? Optional.of(new SlicePosition(in.readLong(), in.readInt(), in.readDouble()))
                     : Optional.empty();
             BitSet incomplete = BitSet.valueOf(in.readNBytes(in.available()));
-            return new MaskHeader(id, offset, height, width, classes, patch, slice, incomplete);
+            return new MaskHeader(id, offset, height, width, classes, hasUnknown, slice, incomplete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

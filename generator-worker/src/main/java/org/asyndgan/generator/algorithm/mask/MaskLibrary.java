@@ -4,10 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
@@ -19,6 +21,7 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -32,7 +35,7 @@ import org.asyndgan.runtime.checkpoint.ScratchFile;
  *
  * <p>The selection depends only on seed, site and batch number. A site's masks are reshuffled after each full pass.
  *
- * <p>Each mask is stored in two numbered slots: its header, and then its compressed pixels. After {@link #storeIn} the slots are
+ * <p>Each mask is stored in consecutive slots: its header, its compressed labels, and its unknown pixels if it has any. After {@link #storeIn} the slots are
  * on disk, and the heap holds only slot numbers. Not thread-safe.
  */
 public final class MaskLibrary {
@@ -58,7 +61,7 @@ public final class MaskLibrary {
 
     /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
     public static long maxIndexBytes(RunSettings run, int sites) {
-        return 3L * (Integer.BYTES + Long.BYTES) * SharedMask.maxPerSite(run) * sites;
+        return (3L * Integer.BYTES + 4L * Long.BYTES) * SharedMask.maxPerSite(run) * sites;
     }
 
     /**
@@ -172,7 +175,7 @@ public final class MaskLibrary {
         return of(site).inUse.length;
     }
 
-    /** Selects the masks for a member's batch of {@code size} images. */
+    /** Selects the masks, orientations and patches for a member's batch of {@code size} images. */
     public List<MaskUse> choose(BatchId batch, int size) {
         SiteMasks site = of(batch.site());
         int count = site.inUse.length;
@@ -185,9 +188,32 @@ public final class MaskLibrary {
             }
             int slot = site.inUse[site.order[(int) (use % count)]];
             Dihedral flip = symmetry.sample(ofSite.at("flip").at(use).random());
-            chosen.add(new MaskUse(header(slot).id(), flip.element()));
+            chosen.addAll(
+                    withPatches(slot, flip.element(), 1, ofSite.at("patch").at(use)));
         }
         return chosen;
+    }
+
+    /** Returns {@code count} uses of the same mask and flip, whose patches are sampled independently of each other. */
+    public List<MaskUse> withPatches(SiteId site, MaskUse use, int count, Seed patchSeed) {
+        return withPatches(of(site).inUse[indexOf(site, use)], use.flip(), count, patchSeed);
+    }
+
+    private List<MaskUse> withPatches(int slot, int flip, int count, Seed patchSeed) {
+        MaskHeader header = header(slot);
+        var use = new MaskUse(header.id(), flip);
+        if (header.height() <= run.patchSize()) {
+            return Collections.nCopies(count, use);
+        }
+        LabelMap labels = packed(slot).unpack();
+        Unlabelled unknown = header.hasUnknown()
+                ? new Unlabelled(
+                        Map.of(), new PackedLabels(header.height(), header.width(), 2, store.get(slot + 2)).unpack())
+                : Unlabelled.NONE;
+        return IntStream.range(0, count)
+                .mapToObj(i -> use.withRandomPatch(
+                        run, labels, unknown, patchSeed.at(i).random()))
+                .toList();
     }
 
     /** Returns the selected masks, whole, with their flips and rotations applied. */
@@ -198,10 +224,10 @@ public final class MaskLibrary {
                 .toList();
     }
 
-    /** Returns the patch that a site trains on, turned as in this use. */
+    /** Returns the labels in the patch of a use. */
     public LabelMap patch(SiteId site, MaskUse use) {
-        int slot = of(site).inUse[indexOf(site, use)];
-        return new Dihedral(use.flip()).of(header(slot).patch().of(packed(slot).unpack()));
+        LabelMap whole = labels(site, List.of(use)).get(0);
+        return whole.height() <= run.patchSize() ? whole : use.patch(run).of(whole);
     }
 
     /** Returns the position of a mask among those of its site. */
@@ -271,6 +297,7 @@ public final class MaskLibrary {
     private int store(SharedMask mask, long offset) {
         int slot = store.add(MaskHeader.of(mask, offset).toBytes());
         store.add(PackedLabels.of(mask.labels()).toArray());
+        mask.unknown().ifPresent(pixels -> store.add(PackedLabels.of(pixels).toArray()));
         return slot;
     }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -54,10 +53,6 @@ class DatasetPlanTest {
         return new LazyList<>(
                 count * depth,
                 i -> new SharedMask(
-                        site,
-                        "m" + i,
-                        MASK,
-                        new Crop(0, 0, 4),
-                        Optional.of(new SlicePosition(i / depth, i % depth, spacing))));
+                        site, "m" + i, MASK, Optional.of(new SlicePosition(i / depth, i % depth, spacing))));
     }
 }

@@ -62,14 +62,27 @@ public record Crop(int top, int left, int side) {
      * @param side at most the mask's height and width
      */
     public static Crop classFirst(LabelMap labels, int side, SplittableRandom random) {
+        return classFirst(labels, Unlabelled.NONE, side, random);
+    }
+
+    /** Samples as {@link #classFirst(LabelMap, int, SplittableRandom)} does, among the known pixels if there are any. */
+    public static Crop classFirst(LabelMap labels, Unlabelled unlabelled, int side, SplittableRandom random) {
         requireRoom(labels.height(), labels.width(), side);
         int[] areas = labels.histogram();
+        if (unlabelled.pixelsOrNull() != null) {
+            for (int p = 0; p < labels.size(); p++) {
+                areas[labels.at(p)] -= unlabelled.isUnknown(p) ? 1 : 0;
+            }
+        }
         int[] present =
                 IntStream.range(0, areas.length).filter(k -> areas[k] > 0).toArray();
+        if (present.length == 0) {
+            return classFirst(labels, side, random);
+        }
         int chosen = present[random.nextInt(present.length)];
         int position = -1;
         for (int remaining = 1 + random.nextInt(areas[chosen]); remaining > 0; ) {
-            remaining -= labels.at(++position) == chosen ? 1 : 0;
+            remaining -= labels.at(++position) == chosen && !unlabelled.isUnknown(position) ? 1 : 0;
         }
         int top = position / labels.width() - random.nextInt(side);
         int left = position % labels.width() - random.nextInt(side);

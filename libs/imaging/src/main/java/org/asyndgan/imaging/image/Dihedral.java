@@ -68,6 +68,13 @@ public record Dihedral(int element) {
         return LabelMap.adopt(turnedHeight(height, width), columns, labels.classes(), turned);
     }
 
+    /** Returns where a crop of a square image of this size lies after the image is flipped and rotated. */
+    public Crop of(Crop crop, int size) {
+        int first = inverse().source(crop.top() * size + crop.left(), size, size);
+        int last = inverse().source((crop.top() + crop.side() - 1) * size + crop.left() + crop.side() - 1, size, size);
+        return new Crop(Math.min(first / size, last / size), Math.min(first % size, last % size), crop.side());
+    }
+
     /** The distance between the sources of two neighbours in a row of the result. */
     private int stride(int height, int width) {
         return source(1, height, width) - source(0, height, width);

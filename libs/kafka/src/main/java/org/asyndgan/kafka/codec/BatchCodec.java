@@ -11,13 +11,13 @@ import org.asyndgan.schemas.MaskUseField;
 
 record BatchCodec(PixelCodec patches, PixelCodec drafts, SiteId site) implements Codec<SyntheticBatch, BatchMessage> {
 
-    /** Upper bound per mask, since sites choose the ids: 3 bytes per character, plus the length and the flip. */
-    private static final int MASK_USE_BYTES = 3 * Fields.MAX_NAME + 3;
+    /** Upper bound per mask, since sites choose the ids: 3 bytes per character, plus the length, the flip and the position. */
+    private static final int MASK_USE_BYTES = 3 * Fields.MAX_NAME + 7;
 
     @Override
     public BatchMessage encode(SyntheticBatch batch) {
         List<MaskUseField> masks = batch.masks().stream()
-                .map(use -> new MaskUseField(use.mask(), use.flip()))
+                .map(use -> new MaskUseField(use.mask(), use.flip(), use.top(), use.left()))
                 .toList();
         return new BatchMessage(
                 batch.id().sequence(),
@@ -30,7 +30,8 @@ record BatchCodec(PixelCodec patches, PixelCodec drafts, SiteId site) implements
     @Override
     public SyntheticBatch decode(BatchMessage message) {
         List<MaskUse> masks = message.getMasks().stream()
-                .map(use -> new MaskUse(Fields.name("mask id", use.getMask()), use.getFlip()))
+                .map(use ->
+                        new MaskUse(Fields.name("mask id", use.getMask()), use.getFlip(), use.getTop(), use.getLeft()))
                 .toList();
         return new SyntheticBatch(
                 new BatchId(site, message.getSequence()),

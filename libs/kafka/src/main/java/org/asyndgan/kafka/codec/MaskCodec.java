@@ -2,14 +2,13 @@ package org.asyndgan.kafka.codec;
 
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SlicePosition;
 import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.SliceField;
 
-record MaskCodec(PixelCodec pixels, int patchSize, SiteId site) implements Codec<SharedMask, MaskMessage> {
+record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, MaskMessage> {
 
     @Override
     public MaskMessage encode(SharedMask mask) {
@@ -19,28 +18,22 @@ record MaskCodec(PixelCodec pixels, int patchSize, SiteId site) implements Codec
         return new MaskMessage(
                 mask.id(),
                 PixelCodec.encode(mask.labels()),
-                mask.patch().top(),
-                mask.patch().left(),
                 slice,
-                mask.incomplete().stream().sorted().toList());
+                mask.incomplete().stream().sorted().toList(),
+                mask.unknown().map(PixelCodec::encode).orElse(null));
     }
 
     @Override
     public SharedMask decode(MaskMessage message) {
-        Crop patch = new Crop(message.getPatchTop(), message.getPatchLeft(), patchSize);
-        Fields.require(
-                Math.max(patch.top(), patch.left()) <= pixels.size() - patchSize,
-                "the patch at row %d, column %d is outside the mask",
-                patch.top(),
-                patch.left());
+        var binary = new PixelCodec(pixels.batchSize(), pixels.channels(), pixels.size(), 2);
         return new SharedMask(
                 site,
                 Fields.name("mask id", message.getId()),
                 pixels.labels(message.getLabels()),
-                patch,
                 Optional.ofNullable(message.getSlice())
                         .map(at -> new SlicePosition(at.getVolume(), at.getIndex(), at.getSpacing())),
-                Set.copyOf(message.getIncomplete()));
+                Set.copyOf(message.getIncomplete()),
+                Optional.ofNullable(message.getUnknown()).map(binary::labels));
     }
 
     @Override
@@ -50,6 +43,7 @@ record MaskCodec(PixelCodec pixels, int patchSize, SiteId site) implements Codec
 
     @Override
     public long payloadBytes() {
-        return pixels.maskBytes();
+        // The labels, and the unknown pixels.
+        return 2 * pixels.maskBytes();
     }
 }

@@ -55,7 +55,7 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public Topic<SharedMask> masks(SiteId site) {
-        return of(TopicKind.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), run.patchSize(), site));
+        return of(TopicKind.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), site));
     }
 
     public Topic<SyntheticBatch> synthetic(SiteId site) {

@@ -110,7 +110,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     /** Ignores the slice position, so that a site can start to withhold it during a run. */
     private static String hash(SharedMask mask) {
         String labels = Sha256.hex(PackedLabels.of(mask.labels()).toArray());
-        return Sha256.hex(List.of(mask.id(), mask.patch(), labels).toString().getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(List.of(mask.id(), labels).toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private TransportException otherMasksShared() {

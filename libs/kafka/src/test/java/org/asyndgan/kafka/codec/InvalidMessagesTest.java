@@ -43,11 +43,10 @@ class InvalidMessagesTest {
     @Test
     void masks() {
         var mask = new Sample(
-                TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, new SliceField(7L, 0, 3.0), List.of(1)));
+                TOPICS.masks(MERCY), new MaskMessage("m", labels(), new SliceField(7L, 0, 3.0), List.of(1), labels()));
 
-        mask.refuses("patchTop", 1, "outside the mask");
-        mask.refuses("patchLeft", Integer.MAX_VALUE, "outside the mask");
-        mask.refuses("patchLeft", -1, "must start inside");
+        mask.refuses("unknown.size", 4, "the mask has size 4");
+        mask.refuses("unknown.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range");
         mask.refuses("slice.index", -1, "out of range");
         mask.refuses("slice.spacing", Double.NaN, "out of range");
         mask.refuses("labels.size", 4000, "the mask has size 4000 and 2 classes, but the run requires 16 and 2");
@@ -92,11 +91,12 @@ class InvalidMessagesTest {
     @Test
     void batches() {
         var message = new BatchMessage(
-                2L, new VersionField(1, 4L), List.of(new MaskUseField("m", 3)), tensor(1, 1, 16, 16), List.of());
+                2L, new VersionField(1, 4L), List.of(new MaskUseField("m", 3, 0, 0)), tensor(1, 1, 16, 16), List.of());
         var batch = new Sample(TOPICS.synthetic(MERCY), message);
 
         batch.refuses("masks", List.of(), "but 0 masks");
-        batch.refuses("masks", List.of(new MaskUseField("m", 8)), "Flip 8");
+        batch.refuses("masks", List.of(new MaskUseField("m", 8, 0, 0)), "Flip 8");
+        batch.refuses("masks", List.of(new MaskUseField("m", 0, 0, -1)), "must start inside");
         batch.refuses("images.shape", Collections.nCopies(1000, 1), "the tensor has 1000 axes, not 4");
         batch.refuses("images.shape", Collections.nCopies(4, 65_536), "requires [1, 1, 16, 16]");
         batch.refuses("images.shape", List.of(-1, -1, 16, 16), "requires [1, 1, 16, 16]");

@@ -49,7 +49,7 @@ class OtherLanguageIT {
                 .isEqualTo(json.readTree(
                         "{\"id\":\"m-1\",\"labels\":{\"size\":64,\"classes\":2,\"data\":{\"type\":\"Buffer\",\"data\":"
                                 + Arrays.toString(labels)
-                                + "}},\"patchTop\":0,\"patchLeft\":0,\"slice\":null,\"incomplete\":[]}"));
+                                + "}},\"slice\":null,\"incomplete\":[],\"unknown\":null}"));
     }
 
     private static void installOrSkip() throws Exception {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -113,7 +114,13 @@ class RoundTripIT {
         assertRoundTrips(topics.masks(MERCY), mask);
         assertRoundTrips(
                 topics.masks(MERCY),
-                new SharedMask(MERCY, id, labels, mask.patch(), Optional.of(new SlicePosition(-9, 4, 2.5))));
+                new SharedMask(
+                        MERCY,
+                        id,
+                        labels,
+                        Optional.of(new SlicePosition(-9, 4, 2.5)),
+                        Set.of(1),
+                        Optional.of(LabelMap.generate(labels.height(), labels.width(), 2, p -> p % 2))));
     }
 
     @Property(tries = 10)
@@ -263,7 +270,9 @@ class RoundTripIT {
                 .as((sequence, version, images, id) -> new SyntheticBatch(
                         new BatchId(MERCY, sequence),
                         version,
-                        IntStream.range(0, 8).mapToObj(i -> new MaskUse(id, i)).toList(),
+                        IntStream.range(0, 8)
+                                .mapToObj(i -> new MaskUse(id, i, 2 * i, 3 * i))
+                                .toList(),
                         images));
     }
 

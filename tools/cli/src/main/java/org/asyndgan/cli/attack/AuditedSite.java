@@ -1,18 +1,17 @@
 package org.asyndgan.cli.attack;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 
 /**
  * Everything that an auditor with full access to a site can read.
@@ -34,27 +33,23 @@ public record AuditedSite(
 
     /** Returns the first held-out samples, cut to patches and quantised to 8 bits like the members. */
     List<TrainingSample> heldOut() {
-        return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> masks.asTrainedOn(heldOutImages.get(i))
-                .cropped(heldOutMask(i).patch())
-                .inEightBits());
+        return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> {
+            TrainingSample whole = masks.asTrainedOn(heldOutImages.get(i));
+            Crop patch = Crop.classFirst(whole.labels(), whole.unlabelled(), run.patchSize(), new Seed(i).random());
+            return whole.cropped(patch).inEightBits();
+        });
     }
 
-    private SharedMask heldOutMask(int index) {
-        TrainingSample sample = masks.asTrainedOn(heldOutImages.get(index));
-        LabelMap labels = sample.labels();
-        return new SharedMask(
-                masks.site(),
-                "held-out",
-                labels,
-                masks.annotatedPatch(labels, sample.unlabelled(), new Seed(index)),
-                Optional.empty());
+    /** Returns the patch of a shared mask that all attacks use. It is sampled as those of the training are. */
+    MaskUse use(String mask) {
+        return masks.randomUse(mask, Dihedral.IDENTITY, new Seed(0).at(mask).random());
     }
 
-    /** Returns the first training samples as the discriminator saw them. */
+    /** Returns one patch of each of the first training samples. */
     List<TrainingSample> members() {
         List<List<String>> ids = masks().idsOfCases();
         return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))
-                .mapToObj(i -> masks().sample(new MaskUse(ids.get(i).get(0), 0)))
+                .mapToObj(i -> masks().sample(use(ids.get(i).get(0))))
                 .toList();
     }
 }

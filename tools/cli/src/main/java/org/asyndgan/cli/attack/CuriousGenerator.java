@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -14,10 +16,9 @@ import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
-import org.asyndgan.protocol.MaskUse;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 
 /**
@@ -33,14 +34,14 @@ final class CuriousGenerator {
     private static final int MAX_REBUILT = 4;
 
     private final AuditedSite site;
-    private final List<SharedMask> shared;
+    private final Map<String, LabelMap> patches = new TreeMap<>();
     private final List<List<String>> masksOfCases;
     private final List<TrainingSample> members;
     private final SiteDiscriminator discriminator;
 
     CuriousGenerator(AuditedSite site) {
         this.site = site;
-        this.shared = List.copyOf(site.masks().all());
+        site.masks().ids().forEach(id -> patches.put(id, site.masks().labels(site.use(id))));
         this.masksOfCases = site.masks().idsOfCases();
         this.members = site.members();
         this.discriminator = new SiteDiscriminator(
@@ -123,17 +124,17 @@ final class CuriousGenerator {
     }
 
     private SiteGradient askUnderNearestMask(TrainingSample sample, List<String> except) {
-        SharedMask nearest = shared.stream()
-                .filter(mask -> !except.contains(mask.id()))
-                .max(Comparator.comparingDouble(mask -> sample.labels().dice(mask.patchLabels())))
+        String nearest = patches.keySet().stream()
+                .filter(mask -> !except.contains(mask))
+                .max(Comparator.comparingDouble(mask -> sample.labels().dice(patches.get(mask))))
                 .orElseThrow();
-        return ask(nearest.id(), sample.image());
+        return ask(nearest, sample.image());
     }
 
     private SiteGradient ask(String mask, FloatTensor image) {
         int size = site.run().batchSize();
         return QueriedSite.ask(
-                discriminator, Collections.nCopies(size, new MaskUse(mask, 0)), Collections.nCopies(size, image));
+                discriminator, Collections.nCopies(size, site.use(mask)), Collections.nCopies(size, image));
     }
 
     private static double realness(SiteGradient answer) {

@@ -59,11 +59,10 @@ final class QueriedSite {
             int warmUpSteps) {
         this.run = run;
         this.target = target;
-        SiteDataset dataset = SiteDataset.of(
-                training.site().slug(),
-                run.with(Map.of("image.size", run.patchSize())).dataset(),
-                shared);
-        SharedMasks masks = SharedMasks.of(run, dataset, target.secret());
+        // Each shared patch is a whole mask to this discriminator.
+        RunSettings ofPatches = run.with("image.size", run.patchSize());
+        SiteDataset dataset = SiteDataset.of(training.site().slug(), ofPatches.dataset(), shared);
+        SharedMasks masks = SharedMasks.of(ofPatches, dataset, target.secret());
         this.maskUses = masks.idsOfCases().stream()
                 .map(ids -> new MaskUse(ids.get(0), 0))
                 .toList();

@@ -70,9 +70,9 @@ final class SyntheticDatasetAttack {
         if (site.heldOut().size() < 2 * MIN_REFERENCE) {
             return Optional.empty();
         }
-        List<double[]> generated = site.masks().all().stream()
+        List<double[]> generated = site.masks().ids().stream()
                 .limit(MAX_GENERATED)
-                .map(mask -> generatedFeatures(mask.patchLabels()))
+                .map(mask -> generatedFeatures(site.masks().labels(site.use(mask))))
                 .toList();
         DensityRatio ratio =
                 new DensityRatio(generated, everySecondHeldOut(1).map(this::of).toList());

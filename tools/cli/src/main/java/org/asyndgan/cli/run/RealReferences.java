@@ -14,7 +14,6 @@ import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.segmentation.evaluation.Html;
@@ -29,18 +28,17 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     /** Takes the images whose masks the sites of a local run have shared, or of large sites an evenly spaced part. */
     static RealReferences of(List<SiteDataset> sites, RunSettings run) {
-        RunSettings whole = run.with("image.patch", Math.max(16, run.image().size()));
         long bytes = sites.stream().mapToLong(SiteDataset::trainSize).sum()
                 * run.image().views()
                 * CaseMemory.bytesPerSample(run.dataset());
         Map<String, List<TrainingSample>> samples = new TreeMap<>();
         for (SiteDataset site : sites) {
-            SharedMasks masks = SharedMasks.of(whole, site, SimulatedSecret.of(run.seed(), new SiteId(site.site())));
+            SharedMasks masks = SharedMasks.of(run, site, SimulatedSecret.of(run.seed(), new SiteId(site.site())));
             int count = (int) Math.ceil(masks.count() * Math.min(1, (double) MAX_BYTES / bytes));
             samples.put(
                     site.site(),
                     EvenlySpaced.of(masks.ids(), count).stream()
-                            .map(id -> masks.sample(new MaskUse(id, 0)))
+                            .map(masks::wholeSample)
                             .toList());
         }
         return new RealReferences(samples);

@@ -3,6 +3,7 @@ package org.asyndgan.lab.experiment;
 import java.util.List;
 import java.util.Random;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.image.Dihedral;
@@ -12,7 +13,8 @@ import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.SyntheticBatch;
 
 /**
- * The positive control of a {@link CopyCheck}: a site's real images, disguised and sent under a random mask.
+ * The positive control of a {@link CopyCheck}: a site's real images, disguised and sent under a random mask. A patch
+ * keeps its position.
  *
  * <p>Each copy is mirrored, shifted by up to 3/64 of its side, reduced to 80 % contrast, brightened, and perturbed by
  * Gaussian noise with a standard deviation of 2.5 % of the intensity range.
@@ -29,11 +31,11 @@ final class PlantedCopies {
         List<String> ids = masks.ids();
         int found = 0;
         for (int i = 0; i < COUNT; i++) {
-            var mirrored = new MaskUse(ids.get(i % ids.size()), Dihedral.LEFT_RIGHT.element());
+            MaskUse mirrored = masks.randomUse(ids.get(i % ids.size()), Dihedral.LEFT_RIGHT, new Seed(i).random());
             var batch = new SyntheticBatch(
                     new BatchId(masks.site(), i),
                     GeneratorVersion.INITIAL,
-                    List.of(new MaskUse(ids.get(random.nextInt(ids.size())), 0)),
+                    List.of(new MaskUse(ids.get(random.nextInt(ids.size())), 0, mirrored.top(), mirrored.left())),
                     disguised(masks.sample(mirrored).image(), random));
             found += check.check(batch).isPresent() ? 1 : 0;
         }
