@@ -142,7 +142,7 @@ public final class CopyCheck {
                         float[] means = GreyGrid.resampled(known, channel, run.isRgb() ? known.dim(0) : 1, cells());
                         List<View> ofChannel = views.computeIfAbsent(channel, first -> new ArrayList<>());
                         RealPatch kept =
-                                !run.hasPatches() && ofChannel.size() < KEPT_DETAILS ? RealPatch.of(grid, real) : null;
+                                !run.hasPatches() && ofChannel.size() < KEPT_DETAILS ? patch(real, channel) : null;
                         ofChannel.add(new View(id, channel, image, patient, new SketchMap(means, cells()), kept));
                     }
                 }
@@ -404,8 +404,14 @@ public final class CopyCheck {
         if (view.keptOrNull() != null) {
             return view.keptOrNull();
         }
-        TrainingSample real = masks.sample(new MaskUse(view.mask(), 0, place.top(), place.left()));
-        return RealPatch.of(grid(known(real), view.channel()), real);
+        return patch(masks.sample(new MaskUse(view.mask(), 0, place.top(), place.left())), view.channel());
+    }
+
+    private RealPatch patch(TrainingSample real, int channel) {
+        FloatTensor image = known(real);
+        return new RealPatch(
+                new ImageDetail(real.withImage(image), channel, run.isRgb() ? image.dim(0) : 1),
+                grid(image, channel).content());
     }
 
     /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
@@ -485,10 +491,6 @@ public final class CopyCheck {
 
     /** The part of a view that an image is compared with. */
     private record RealPatch(ImageDetail detail, int content) {
-
-        static RealPatch of(GreyGrid grid, TrainingSample real) {
-            return new RealPatch(new ImageDetail(grid, real.labels()), grid.content());
-        }
 
         Match match(View view, List<GreyGrid> poses) {
             return new Match(view, content < MIN_CONTENT ? 0 : detail.correlation(poses), content < SPARSE_CONTENT);

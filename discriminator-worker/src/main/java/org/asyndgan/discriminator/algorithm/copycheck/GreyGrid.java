@@ -82,7 +82,7 @@ final class GreyGrid {
     }
 
     /** Clamps a row or column index to the grid. */
-    static int inside(int index) {
+    private static int inside(int index) {
         return Math.max(0, Math.min(SIDE - 1, index));
     }
 

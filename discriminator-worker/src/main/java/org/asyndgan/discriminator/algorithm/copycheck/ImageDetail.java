@@ -2,8 +2,11 @@ package org.asyndgan.discriminator.algorithm.copycheck;
 
 import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.SIDE;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -12,7 +15,8 @@ import org.asyndgan.imaging.image.LabelMap;
  * <p>The image is band-pass filtered to suppress noise and shading. Then everything that a generator can infer from the
  * mask, such as bright nuclei or the skull along the outline of a head, is removed: pixels are grouped into regions by
  * class and by distance from the class border, and both the region means and the filter's response to them are
- * subtracted. The correlation is weighted towards pixels where the real image has detail, so that noise on an empty
+ * subtracted. Unknown pixels count as a class. The regions are formed both on the grid and at the image's own size,
+ * because resampling leaves a pattern along every border that depends only on the mask. The correlation is weighted towards pixels where the real image has detail, so that noise on an empty
  * background does not hide a copy.
  */
 final class ImageDetail {
@@ -23,6 +27,8 @@ final class ImageDetail {
     /** Border pixels are grouped by how many of their 8 neighbours are in other classes, the rest by depth. */
     private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
 
+    private static final int MAX_REGIONS = 2 * (LabelMap.MAX_CLASSES + 1) * REGIONS_PER_BORDER;
+
     /** Detail whose root mean square is below this value (a tenth of a grey level) is treated as rounding noise. */
     private static final double MIN_DETAIL = 0.1 / 127.5;
 
@@ -30,28 +36,39 @@ final class ImageDetail {
     private static final int BORDER = 3;
 
     private final short[] regions;
-    private final int[] regionSizes;
 
     /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
     private final float[] edges;
 
-    /** The filter's response to the region means, normalised to unit length unless it is zero. */
-    private final float[] maskResponse;
+    /** The filter's responses to the region means: orthogonal, and of unit length unless they are zero. */
+    private final List<float[]> maskResponses = new ArrayList<>();
 
     private final float[] weights = new float[SIDE * SIDE];
 
     /** The weighted detail, normalised to unit length; zero if the mask explains the whole image. */
     private final float[] detail;
 
-    ImageDetail(GreyGrid real, LabelMap labels) {
-        regions = regions(labels);
-        regionSizes = new int[2 * labels.classes() * REGIONS_PER_BORDER];
-        for (short region : regions) {
-            regionSizes[region]++;
-        }
-        float[] pixels = real.shifted(0, 0);
+    /** Takes the mean of a range of a square sample's channels. */
+    ImageDetail(TrainingSample real, int firstChannel, int channels) {
+        int size = real.labels().width();
+        int[] classes = new int[size * size];
+        Arrays.setAll(
+                classes,
+                p -> real.unlabelled().isUnknown(p)
+                        ? real.labels().classes()
+                        : real.labels().at(p));
+        int[] onGrid = new int[SIDE * SIDE];
+        Arrays.setAll(onGrid, p -> classes[centre(p / SIDE, size) * size + centre(p % SIDE, size)]);
+        regions = regions(onGrid, SIDE);
+        float[] pixels = GreyGrid.resampled(real.image(), firstChannel, channels, SIDE);
         edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
-        maskResponse = normalised(filtered(regionMeans(pixels)));
+        if (size != SIDE) {
+            float[] means =
+                    regionMeans(GreyGrid.resampled(real.image(), firstChannel, channels, size), regions(classes, size));
+            maskResponses.add(
+                    normalised(beyondMask(GreyGrid.resampled(FloatTensor.adopt(means, 1, size, size), 0, 1, SIDE))));
+        }
+        maskResponses.add(normalised(beyondMask(regionMeans(pixels, regions))));
         float[] unweighted = beyondMask(pixels);
         double meanSquare = dot(unweighted, unweighted) / unweighted.length;
         if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
@@ -85,24 +102,29 @@ final class ImageDetail {
     }
 
     private float[] beyondMask(float[] pixels) {
-        float[] filtered = filtered(pixels);
-        return minus(filtered, (float) dot(filtered, maskResponse), maskResponse);
+        float[] rest = filtered(pixels);
+        for (float[] response : maskResponses) {
+            rest = minus(rest, (float) dot(rest, response), response);
+        }
+        return rest;
     }
 
     /** The band-pass filtered image, minus its mean in each region. */
     private float[] filtered(float[] pixels) {
         float[] band = GreyGrid.highPass(GreyGrid.blurred(pixels, SIDE, 1), SIDE);
-        return minus(band, 1, regionMeans(band));
+        return minus(band, 1, regionMeans(band, regions));
     }
 
     /** Replaces each pixel by the mean of its region. */
-    private float[] regionMeans(float[] pixels) {
-        double[] sums = new double[regionSizes.length];
+    private static float[] regionMeans(float[] pixels, short[] regions) {
+        double[] sums = new double[MAX_REGIONS];
+        int[] sizes = new int[MAX_REGIONS];
         for (int p = 0; p < pixels.length; p++) {
             sums[regions[p]] += pixels[p];
+            sizes[regions[p]]++;
         }
         for (int region = 0; region < sums.length; region++) {
-            sums[region] /= Math.max(1, regionSizes[region]);
+            sums[region] /= Math.max(1, sizes[region]);
         }
         float[] means = new float[pixels.length];
         for (int p = 0; p < pixels.length; p++) {
@@ -142,21 +164,18 @@ final class ImageDetail {
         return sum;
     }
 
-    /** The region of each grid pixel. Borders with a higher class and with a lower class are separate regions. */
-    private static short[] regions(LabelMap mask) {
-        int size = mask.width();
-        int[] classes = new int[SIDE * SIDE];
-        Arrays.setAll(classes, p -> mask.at(centre(p / SIDE, size) * size + centre(p % SIDE, size)));
+    /** The region of each pixel of a square. Borders with a higher class and with a lower class are separate regions. */
+    private static short[] regions(int[] classes, int side) {
         int[] depth = new int[classes.length];
         Arrays.fill(depth, MAX_DEPTH);
         int[] foreign = new int[classes.length];
         int[] facesHigher = new int[classes.length];
         for (int offset = 0; offset < 9; offset++) {
-            for (int y = 0; y < SIDE; y++) {
-                int row = GreyGrid.inside(y + offset / 3 - 1) * SIDE;
-                for (int x = 0; x < SIDE; x++) {
-                    int p = y * SIDE + x;
-                    int neighbour = classes[row + GreyGrid.inside(x + offset % 3 - 1)];
+            for (int y = 0; y < side; y++) {
+                int row = inside(y + offset / 3 - 1, side) * side;
+                for (int x = 0; x < side; x++) {
+                    int p = y * side + x;
+                    int neighbour = classes[row + inside(x + offset % 3 - 1, side)];
                     if (neighbour != classes[p]) {
                         foreign[p]++;
                         facesHigher[p] |= neighbour > classes[p] ? 1 : 0;
@@ -168,8 +187,8 @@ final class ImageDetail {
         // The two passes of the city-block distance transform.
         for (int step : new int[] {1, -1}) {
             for (int p = step > 0 ? 0 : classes.length - 1; p >= 0 && p < classes.length; p += step) {
-                int beside = p / SIDE * SIDE + GreyGrid.inside(p % SIDE - step);
-                int across = GreyGrid.inside(p / SIDE - step) * SIDE + p % SIDE;
+                int beside = p / side * side + inside(p % side - step, side);
+                int across = inside(p / side - step, side) * side + p % side;
                 int nearer = depth[beside] < depth[across] ? beside : across;
                 if (depth[nearer] + 1 < depth[p]) {
                     depth[p] = depth[nearer] + 1;
@@ -185,7 +204,12 @@ final class ImageDetail {
         return regions;
     }
 
+    private static int inside(int index, int side) {
+        return Math.max(0, Math.min(side - 1, index));
+    }
+
+    /** The middle of the rows or columns that {@link GreyGrid#of} averages. */
     private static int centre(int gridIndex, int size) {
-        return (2 * gridIndex + 1) * size / (2 * SIDE);
+        return (gridIndex * size / SIDE + (gridIndex + 1) * size / SIDE) / 2;
     }
 }

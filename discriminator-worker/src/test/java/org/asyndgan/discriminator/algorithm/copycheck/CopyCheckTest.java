@@ -24,6 +24,9 @@ import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -107,7 +110,7 @@ class CopyCheckTest {
 
             assertThat(ofLarge.check(large.batch(0, copied, honest))).isEmpty();
             assertThat(ofLarge.check(large.batch(0, claimed, copy)).map(Alarm::image))
-                    .as("%s", copied)
+                    .as("%s, %s", copied, ofLarge.summary())
                     .hasValue(image);
         }
     }
@@ -244,6 +247,38 @@ class CopyCheckTest {
         assertThat(ofEmpty.check(empty.batch(0, 0, flat.image(), black.image())))
                 .isEmpty();
         assertThat(ofEmpty.summary().closest()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"48, false", "96, false", "128, false", "256, false", "64, true", "128, true"})
+    void passesImagesThatDependOnlyOnTheMaskAtAnySize(int size, boolean hasUnknown) {
+        RunSettings run = RUN.with("image.size", size);
+        Random random = new Random(2);
+        List<TrainingSample> samples = IntStream.range(0, 4)
+                .mapToObj(i -> {
+                    IntToDoubleFunction radius = p -> Math.hypot(p / size - 0.4 * size - 3 * i, p % size - 0.5 * size);
+                    LabelMap rings =
+                            LabelMap.generate(size, size, 2, p -> radius.applyAsDouble(p) % (9 + 2 * i) < 4 ? 1 : 0);
+                    LabelMap unknown =
+                            LabelMap.generate(size, size, 2, p -> (p / size / (5 + i) + p % size / 7) % 3 == 0 ? 1 : 0);
+                    return new TrainingSample(
+                            FloatTensor.generate(p -> rings.at(p) - 0.5 + 0.03 * random.nextGaussian(), 1, size, size),
+                            rings,
+                            hasUnknown ? new Unlabelled(Map.of(), unknown) : Unlabelled.NONE);
+                })
+                .toList();
+        TexturedSite plain = TexturedSite.of(run, samples);
+        CopyCheck ofPlain = plain.check(Mode.PAUSE, List.of());
+
+        for (int i = 0; i < samples.size(); i++) {
+            FloatTensor means = samples.get(i).classMeans();
+            FloatTensor blurred = new Resize(size, size).of(new Resize(size / 2, size / 2).of(means));
+            ofPlain.check(plain.batch(0, i, means, means.times(0.5), blurred, noisy(means, 0.02)));
+        }
+
+        assertThat(ofPlain.summary().closest()).isLessThan(0.5);
+        assertThat(ofPlain.check(plain.batch(0, 0, plain.real(2))).map(Alarm::image))
+                .hasValue(2);
     }
 
     @Test
