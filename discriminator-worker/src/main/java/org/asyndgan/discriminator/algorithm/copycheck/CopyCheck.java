@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
@@ -37,6 +38,9 @@ import org.asyndgan.protocol.SyntheticBatch;
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2, and at least 0.8 (0.9 for a
  * sparse view). An honest generator often reaches r, but it uses all masks equally often, so many for one mask indicate
  * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md and docs/attacks.md for its limits.
+ *
+ * <p>For a draft batch, the denoiser's answers are compared with the whole real images at the draft's size. Only single
+ * copies count there, because an honest centre sends the same mask once per noise level.
  *
  * <p>RGB images are compared in grey. Other channels are compared and calibrated one by one, because their mean would
  * dilute a copied channel. Nearly empty real images and channels, such as a missing modality, are left out.
@@ -88,7 +92,11 @@ public final class CopyCheck {
     private final RunSettings run;
     private final SharedMasks masks;
     private final List<Dihedral> symmetries;
-    private final List<Channel> channels = new ArrayList<>();
+    private final List<String> patients;
+    private final List<Channel> channels;
+
+    /** Built at the first draft batch, and shared with restarted checks. */
+    private final AtomicReference<List<Channel>> draftChannels;
 
     /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
     private final Map<String, Integer> resemblances = new HashMap<>();
@@ -106,9 +114,9 @@ public final class CopyCheck {
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
         this.run = run;
-        for (List<View> views : viewsByChannel(run.isRgb() ? 1 : run.channels(), patients)) {
-            channels.add(calibrated(views.get(0).channel(), views));
-        }
+        this.patients = patients;
+        this.channels = index(Frame.ofPatches(run));
+        this.draftChannels = new AtomicReference<>();
         this.threshold = lowestThreshold();
     }
 
@@ -117,7 +125,9 @@ public final class CopyCheck {
         this.symmetries = indexed.symmetries;
         this.masks = indexed.masks;
         this.run = indexed.run;
-        this.channels.addAll(indexed.channels);
+        this.patients = indexed.patients;
+        this.channels = indexed.channels;
+        this.draftChannels = indexed.draftChannels;
         this.threshold = lowestThreshold();
     }
 
@@ -125,7 +135,14 @@ public final class CopyCheck {
         return channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
     }
 
-    private Collection<List<View>> viewsByChannel(int channelCount, List<String> patients) {
+    private List<Channel> index(Frame frame) {
+        return viewsByChannel(frame).stream()
+                .map(views -> calibrated(views.get(0).channel(), views))
+                .toList();
+    }
+
+    private Collection<List<View>> viewsByChannel(Frame frame) {
+        int channelCount = run.isRgb() ? 1 : run.channels();
         Map<Integer, List<View>> views = new TreeMap<>();
         List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
@@ -134,16 +151,18 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                TrainingSample real = masks.wholeSample(id);
+                TrainingSample real = frame.isDraft() ? masks.draftSample(id) : masks.wholeSample(id);
                 FloatTensor known = known(real);
                 for (int channel = 0; channel < channelCount; channel++) {
                     GreyGrid grid = grid(known, channel);
-                    if (hasContent(run, grid)) {
-                        float[] means = GreyGrid.resampled(known, channel, run.isRgb() ? known.dim(0) : 1, cells());
+                    if (hasContent(frame, grid)) {
+                        float[] means =
+                                GreyGrid.resampled(known, channel, run.isRgb() ? known.dim(0) : 1, frame.cells());
                         List<View> ofChannel = views.computeIfAbsent(channel, first -> new ArrayList<>());
                         RealPatch kept =
-                                !run.hasPatches() && ofChannel.size() < KEPT_DETAILS ? patch(real, channel) : null;
-                        ofChannel.add(new View(id, channel, image, patient, new SketchMap(means, cells()), kept));
+                                frame.isWhole() && ofChannel.size() < KEPT_DETAILS ? patch(real, channel) : null;
+                        ofChannel.add(new View(
+                                id, frame, channel, image, patient, new SketchMap(means, frame.cells()), kept));
                     }
                 }
             }
@@ -152,13 +171,8 @@ public final class CopyCheck {
     }
 
     /** Whether a whole view has enough content for one patch. */
-    private static boolean hasContent(RunSettings run, GreyGrid whole) {
-        return whole.content() * Math.pow((double) run.image().size() / run.patchSize(), 2) >= MIN_CONTENT;
-    }
-
-    /** The side of a {@link SketchMap}. */
-    private int cells() {
-        return Math.round((float) ImageSketch.SIDE * run.image().size() / run.patchSize());
+    private static boolean hasContent(Frame frame, GreyGrid whole) {
+        return whole.content() * frame.patches() >= MIN_CONTENT;
     }
 
     private Channel calibrated(int index, List<View> views) {
@@ -196,7 +210,12 @@ public final class CopyCheck {
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
         MaskUse use = masks.randomUse(view.mask(), Dihedral.IDENTITY, new Seed(view.image()).random());
-        return matches(grid(known(masks.sample(use)), view.channel()), others, use).stream()
+        return matches(
+                        grid(known(real(view, view.frame().place(use, Dihedral.IDENTITY))), view.channel()),
+                        view.frame(),
+                        others,
+                        use)
+                .stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
                 .max()
@@ -206,7 +225,7 @@ public final class CopyCheck {
     /**
      * Checks all images of a batch and counts them in the {@link #summary}.
      *
-     * @param batch a batch that the discriminator accepts
+     * @param batch a batch that the discriminator accepts, or a draft batch with the denoised images
      * @return the alarm with the highest correlation, if there is any
      */
     public Optional<Alarm> check(SyntheticBatch batch) {
@@ -222,12 +241,17 @@ public final class CopyCheck {
 
     private Optional<Alarm> compare(SyntheticBatch batch) {
         List<Alarm> raised = new ArrayList<>();
-        List<TrainingSample> samples = masks.samplesOf(batch);
+        Frame frame = batch.isDraft() ? Frame.ofDrafts(run) : Frame.ofPatches(run);
+        List<TrainingSample> samples =
+                batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
+        if (batch.isDraft() && draftChannels.get() == null) {
+            draftChannels.set(index(frame));
+        }
         for (int row = 0; row < batch.size(); row++) {
             MaskUse use = batch.masks().get(row);
             FloatTensor image = known(samples.get(row));
-            for (Channel channel : channels) {
-                for (Match match : matches(grid(image, channel.index()), channel.views(), use)) {
+            for (Channel channel : batch.isDraft() ? draftChannels.get() : channels) {
+                for (Match match : matches(grid(image, channel.index()), frame, channel.views(), use)) {
                     if (match.correlation() > closest) {
                         closest = match.correlation();
                         threshold = channel.copyThreshold(match);
@@ -251,7 +275,9 @@ public final class CopyCheck {
         }
         boolean resembles = match.view().mask().equals(mask) && match.correlation() >= channel.resemblanceThreshold();
         String view = mask + "/" + channel.index();
-        if (resembles && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
+        if (resembles
+                && !match.view().frame().isDraft()
+                && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
             resemblances.remove(view);
             return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), channel.resemblanceThreshold()));
         }
@@ -279,7 +305,7 @@ public final class CopyCheck {
             FloatTensor image = known(masks.wholeSample(id));
             for (int channel = 0; channel < covered.length; channel++) {
                 GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
-                covered[channel] += hasContent(run, grid) ? 1 : 0;
+                covered[channel] += hasContent(Frame.ofPatches(run), grid) ? 1 : 0;
                 if (isEnough(covered[channel], masks)) {
                     return false;
                 }
@@ -306,9 +332,9 @@ public final class CopyCheck {
     }
 
     /** Correlates an image with the view of its own mask and with the closest competing views. */
-    private List<Match> matches(GreyGrid image, List<View> among, MaskUse use) {
+    private List<Match> matches(GreyGrid image, Frame frame, List<View> among, MaskUse use) {
         String ownMask = use.mask();
-        List<Orientation> orientations = orientations(image, use);
+        List<Orientation> orientations = orientations(image, frame, use);
         List<Candidate> candidates = among.stream()
                 .map(view -> new Candidate(view, bestSimilarity(view, orientations)))
                 .toList();
@@ -333,20 +359,18 @@ public final class CopyCheck {
     }
 
     /** Undoes each of the run's symmetries, and the flip that the batch claims, which the centre is free to choose. */
-    private List<Orientation> orientations(GreyGrid image, MaskUse use) {
+    private List<Orientation> orientations(GreyGrid image, Frame frame, MaskUse use) {
         return Stream.concat(symmetries.stream(), Stream.of(new Dihedral(use.flip()).inverse()))
                 .distinct()
-                .map(symmetry -> orientation(
-                        image.posed(0, 0, symmetry),
-                        symmetry.of(use.patch(run), run.image().size())))
+                .map(symmetry -> orientation(image.posed(0, 0, symmetry), frame, frame.place(use, symmetry)))
                 .toList();
     }
 
-    private Orientation orientation(GreyGrid image, Crop place) {
-        int row = nearestCell(place.top());
-        int column = nearestCell(place.left());
+    private Orientation orientation(GreyGrid image, Frame frame, Crop place) {
+        int row = frame.nearestCell(place.top());
+        int column = frame.nearestCell(place.left());
         GreyGrid onCells =
-                image.posed(shiftToCell(place.top(), row), shiftToCell(place.left(), column), Dihedral.IDENTITY);
+                image.posed(frame.shiftToCell(place.top()), frame.shiftToCell(place.left()), Dihedral.IDENTITY);
         List<Shift> shifts = new ArrayList<>();
         for (int top : SHIFTS) {
             for (int left : SHIFTS) {
@@ -354,18 +378,6 @@ public final class CopyCheck {
             }
         }
         return new Orientation(image, place, row, column, shifts);
-    }
-
-    private int nearestCell(int pixel) {
-        return Math.min(
-                cells() - ImageSketch.SIDE,
-                Math.round((float) pixel * cells() / run.image().size()));
-    }
-
-    /** The distance from a pixel to the start of a cell, in pixels of a {@link GreyGrid}. */
-    private int shiftToCell(int pixel, int cell) {
-        int shift = Math.round((float) (cell * run.image().size() / cells() - pixel) * GreyGrid.SIDE / run.patchSize());
-        return Math.max(-GreyGrid.MAX_SHIFT, Math.min(GreyGrid.MAX_SHIFT, shift));
     }
 
     private static float bestSimilarity(View view, List<Orientation> orientations) {
@@ -404,7 +416,7 @@ public final class CopyCheck {
         if (view.keptOrNull() != null) {
             return view.keptOrNull();
         }
-        return patch(masks.sample(new MaskUse(view.mask(), 0, place.top(), place.left())), view.channel());
+        return patch(real(view, place), view.channel());
     }
 
     private RealPatch patch(TrainingSample real, int channel) {
@@ -412,6 +424,12 @@ public final class CopyCheck {
         return new RealPatch(
                 new ImageDetail(real.withImage(image), channel, run.isRgb() ? image.dim(0) : 1),
                 grid(image, channel).content());
+    }
+
+    private TrainingSample real(View view, Crop place) {
+        return view.frame().isDraft()
+                ? masks.draftSample(view.mask())
+                : masks.sample(new MaskUse(view.mask(), 0, place.top(), place.left()));
     }
 
     /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
@@ -487,7 +505,13 @@ public final class CopyCheck {
 
     /** One channel of the real image of a shared mask. An uncropped image has a single view. */
     private record View(
-            String mask, int channel, int image, String patient, SketchMap sketches, RealPatch keptOrNull) {}
+            String mask,
+            Frame frame,
+            int channel,
+            int image,
+            String patient,
+            SketchMap sketches,
+            RealPatch keptOrNull) {}
 
     /** The part of a view that an image is compared with. */
     private record RealPatch(ImageDetail detail, int content) {
