@@ -97,7 +97,13 @@ final class ImageDetail {
                 }
             }
         }
-        float[] aligned = bestPose.shifted(bestShift / 3 - 1, bestShift % 3 - 1);
+        // A strong edge that leaves the patch can mislead the alignment, so the image is also tried as it is.
+        return Math.max(
+                correlation(bestPose.shifted(bestShift / 3 - 1, bestShift % 3 - 1)),
+                correlation(poses.get(0).shifted(0, 0)));
+    }
+
+    private double correlation(float[] aligned) {
         return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
     }
 

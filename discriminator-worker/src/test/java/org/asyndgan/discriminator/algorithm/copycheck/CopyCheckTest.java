@@ -110,7 +110,7 @@ class CopyCheckTest {
 
             assertThat(ofLarge.check(large.batch(0, copied, honest))).isEmpty();
             assertThat(ofLarge.check(large.batch(0, claimed, copy)).map(Alarm::image))
-                    .as("%s, %s", copied, ofLarge.summary())
+                    .as("%s", copied)
                     .hasValue(image);
         }
     }
@@ -277,7 +277,7 @@ class CopyCheckTest {
         }
 
         assertThat(ofPlain.summary().closest()).isLessThan(0.5);
-        assertThat(ofPlain.check(plain.batch(0, 0, plain.real(2))).map(Alarm::image))
+        assertThat(ofPlain.check(plain.batch(0, 2, plain.real(2))).map(Alarm::image))
                 .hasValue(2);
     }
 
