@@ -211,7 +211,7 @@ public final class CopyCheck {
                 .toList();
         MaskUse use = masks.randomUse(view.mask(), Dihedral.IDENTITY, new Seed(view.image()).random());
         return matches(
-                        grid(known(real(view, view.frame().place(use, Dihedral.IDENTITY))), view.channel()),
+                        grey(known(real(view, view.frame().place(use, Dihedral.IDENTITY))), view.channel()),
                         view.frame(),
                         others,
                         use)
@@ -251,7 +251,7 @@ public final class CopyCheck {
             MaskUse use = batch.masks().get(row);
             FloatTensor image = known(samples.get(row));
             for (Channel channel : batch.isDraft() ? draftChannels.get() : channels) {
-                for (Match match : matches(grid(image, channel.index()), frame, channel.views(), use)) {
+                for (Match match : matches(grey(image, channel.index()), frame, channel.views(), use)) {
                     if (match.correlation() > closest) {
                         closest = match.correlation();
                         threshold = channel.copyThreshold(match);
@@ -332,7 +332,7 @@ public final class CopyCheck {
     }
 
     /** Correlates an image with the view of its own mask and with the closest competing views. */
-    private List<Match> matches(GreyGrid image, Frame frame, List<View> among, MaskUse use) {
+    private List<Match> matches(FloatTensor image, Frame frame, List<View> among, MaskUse use) {
         String ownMask = use.mask();
         List<Orientation> orientations = orientations(image, frame, use);
         List<Candidate> candidates = among.stream()
@@ -359,18 +359,17 @@ public final class CopyCheck {
     }
 
     /** Undoes each of the run's symmetries, and the flip that the batch claims, which the centre is free to choose. */
-    private List<Orientation> orientations(GreyGrid image, Frame frame, MaskUse use) {
+    private List<Orientation> orientations(FloatTensor image, Frame frame, MaskUse use) {
         return Stream.concat(symmetries.stream(), Stream.of(new Dihedral(use.flip()).inverse()))
                 .distinct()
-                .map(symmetry -> orientation(image.posed(0, 0, symmetry), frame, frame.place(use, symmetry)))
+                .map(symmetry -> orientation(GreyGrid.of(symmetry.of(image), 0, 1), frame, frame.place(use, symmetry)))
                 .toList();
     }
 
     private Orientation orientation(GreyGrid image, Frame frame, Crop place) {
         int row = frame.nearestCell(place.top());
         int column = frame.nearestCell(place.left());
-        GreyGrid onCells =
-                image.posed(frame.shiftToCell(place.top()), frame.shiftToCell(place.left()), Dihedral.IDENTITY);
+        GreyGrid onCells = image.moved(frame.shiftToCell(place.top()), frame.shiftToCell(place.left()));
         List<Shift> shifts = new ArrayList<>();
         for (int top : SHIFTS) {
             for (int left : SHIFTS) {
@@ -452,6 +451,13 @@ public final class CopyCheck {
             }
         }
         return FloatTensor.adopt(values, sample.image().shape());
+    }
+
+    /** Returns [1, N, N]. It is flipped at this size, because resampling to the grid is not symmetric. */
+    private FloatTensor grey(FloatTensor image, int channel) {
+        int side = image.dim(1);
+        return FloatTensor.adopt(
+                GreyGrid.resampled(image, channel, run.isRgb() ? image.dim(0) : 1, side), 1, side, side);
     }
 
     private GreyGrid grid(FloatTensor image, int channel) {
@@ -539,7 +545,7 @@ public final class CopyCheck {
 
     private record Pose(Orientation orientation, Shift shift, float similarity) {
         GreyGrid image() {
-            return orientation.image().posed(shift.top(), shift.left(), Dihedral.IDENTITY);
+            return orientation.image().moved(shift.top(), shift.left());
         }
     }
 

@@ -2,7 +2,6 @@ package org.asyndgan.discriminator.algorithm.copycheck;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.image.Dihedral;
 
 /** A 64 × 64 greyscale image, the form in which {@link CopyCheck} compares images of any size. Immutable. */
 final class GreyGrid {
@@ -86,10 +85,9 @@ final class GreyGrid {
         return Math.max(0, Math.min(SIDE - 1, index));
     }
 
-    /** Returns the image after applying {@link #shifted} and then the flip or rotation. */
-    GreyGrid posed(int top, int left, Dihedral symmetry) {
-        return new GreyGrid(symmetry.of(FloatTensor.adopt(shifted(top, left), 1, SIDE, SIDE))
-                .toArray());
+    /** Returns the {@link #shifted} image as a grid, which can be shifted again. */
+    GreyGrid moved(int top, int left) {
+        return new GreyGrid(shifted(top, left));
     }
 
     /** A copy of the pixels, row-major, that begins at the given row and column instead of (0, 0). */
