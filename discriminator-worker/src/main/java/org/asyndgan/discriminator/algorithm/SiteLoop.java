@@ -212,7 +212,7 @@ public final class SiteLoop {
     }
 
     /**
-     * Pauses if a batch raises an alarm, unless alarms are only reported.
+     * Pauses if a batch raises an alarm.
      *
      * <p>The batch is then refused, so that it cannot pause the site again. The pause is recorded first, so that a
      * crash cannot lose it.
@@ -224,27 +224,21 @@ public final class SiteLoop {
         }
         SyntheticBatch revealed = responder.revealedBy(received.batch());
         CopyCheck check = copyCheck.get();
-        boolean isFirst = check.status() != CopyCheckStatus.ALARM;
         // Meanwhile, D computes the part of its step that can still be discarded.
         Optional<CopyCheck.Alarm> alarm = Overlap.run(
                 "copy-check",
                 () -> check.check(revealed),
                 () -> responder.prepare(received.batch()),
-                result -> result.ifPresent(raised -> report(raised, received, isFirst)));
-        return alarm.isEmpty() || check.mode() != CopyCheck.Mode.PAUSE;
+                result -> result.ifPresent(raised -> report(raised, received)));
+        return alarm.isEmpty();
     }
 
-    private void report(CopyCheck.Alarm alarm, SiteInbox.Received received, boolean isFirst) {
-        if (copyCheck.orElseThrow().mode() == CopyCheck.Mode.PAUSE) {
-            transitionTo(Participation.COPY_ALARM);
-            observer.copyAlarm(alarm);
-            String reason = "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")";
-            refuse(received.offset() + 1, new SiteRefusal(received.batch().id(), reason));
-            snapshot();
-        } else if (isFirst) {
-            present();
-            observer.copyAlarm(alarm);
-        }
+    private void report(CopyCheck.Alarm alarm, SiteInbox.Received received) {
+        transitionTo(Participation.COPY_ALARM);
+        observer.copyAlarm(alarm);
+        String reason = "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")";
+        refuse(received.offset() + 1, new SiteRefusal(received.batch().id(), reason));
+        snapshot();
     }
 
     private void replay(SiteInbox.Delivery next) {

@@ -26,7 +26,7 @@ public interface SiteObserver extends SnapshotSchedule.Observer {
     /** Called when a batch is refused. {@code reason} is a phrase that is printed after "the batch". */
     default void refused(long offset, String reason) {}
 
-    /** Called on a copy check alarm. If the site continues, only the first alarm since joining is reported. */
+    /** Called on a copy check alarm. The site has then paused. */
     default void copyAlarm(CopyCheck.Alarm alarm) {}
 
     /** Called when the answered batches in this offset range cannot be replayed, so D's training on them is lost. */

@@ -236,9 +236,6 @@ final class DryRun {
                     case PAUSE ->
                         "If a synthetic image copies a real one, it pauses and notifies the centre, without"
                                 + " identifying the image.";
-                    case REPORT ->
-                        "If a synthetic image copies a real one, it notifies the centre, without identifying the"
-                                + " image, and continues (copy-check).";
                     case OFF ->
                         "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
                 },

@@ -118,19 +118,6 @@ class CopyAlarmTest {
         assertThat(alarms).isEmpty();
     }
 
-    @Test
-    void continuesAndStatesTheFirstAlarmIfAlarmsAreOnlyReported() {
-        send(site.real(3), site.real(2));
-
-        run(Mode.REPORT);
-        assertThat(published()).isEqualTo(Participation.JOINED);
-        assertThat(topics.answers.all()).hasSize(2).hasOnlyElementsOfType(SiteGradient.class);
-        assertThat(topics.manifests.all())
-                .extracting(SiteManifest::copyCheck)
-                .containsExactly(CopyCheckStatus.NO_ALARM, CopyCheckStatus.ALARM);
-        assertThat(alarms).hasSize(1);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void reconnectionsDoNotHideConvergingQueries(boolean savesSnapshots) {
@@ -165,7 +152,7 @@ class CopyAlarmTest {
     void refusesToCheckUnderDifferentialPrivacy() {
         account = Optional.of(new MemoryAccount(6, 10));
 
-        assertThatThrownBy(() -> run(Mode.REPORT)).hasMessageContaining("not covered by differential privacy");
+        assertThatThrownBy(() -> run(Mode.PAUSE)).hasMessageContaining("not covered by differential privacy");
     }
 
     private static SiteGradient asSent(SiteAnswer answer) {

@@ -57,10 +57,10 @@ class MisspeltSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "asyndgan.sites.copy-check=report, ADG-504, asyndgan.site.copy-check",
+        "asyndgan.sites.copy-check=off, ADG-504, asyndgan.site.copy-check",
         "asyndgan.site.privacyEpsilon=8, ADG-504, asyndgan.site.privacy-epsilon",
-        "site.copy-check=report, ADG-504, asyndgan.site.copy-check",
-        "asyndgan.site.copy-check.x=report, ADG-504, asyndgan.site.copy-check",
+        "site.copy-check=off, ADG-504, asyndgan.site.copy-check",
+        "asyndgan.site.copy-check.x=off, ADG-504, asyndgan.site.copy-check",
         "asyndgan.site.privacy-epsilon=, ADG-461, asyndgan.site.privacy-epsilon"
     })
     void inAFlag(String setting, String code, String named) {
@@ -79,21 +79,21 @@ class MisspeltSettingsTest {
             textBlock =
                     """
             a.yml        | asyndgan:;  privacy:;    epsilon: 8;    ledger: l       | ADG-504 | asyndgan.site.privacy-epsilon
-            a.yml        | asyndgan:;  threads: 1;site:;  copy-check: report     | ADG-504 | asyndgan.site.copy-check
-            a.yml        | asyngan:;  site:;    copy-check: report               | ADG-504 | asyndgan.site.copy-check
+            a.yml        | asyndgan:;  threads: 1;site:;  copy-check: pause      | ADG-504 | asyndgan.site.copy-check
+            a.yml        | asyngan:;  site:;    copy-check: pause                | ADG-504 | asyndgan.site.copy-check
             a.yml        | asyndgan:;  site:;    privacy-epsilon:                  | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.privacy-epsilon: ~                        | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.privacy-epsilon: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.copy-check: [pause, report]               | ADG-502 | asyndgan.site.copy-check
             a.yml        | asyndgan.site.copy-check: reprot                       | ADG-502 | asyndgan.site.copy-check
             a.yml        | asyndgan.site.withhold-body: ture                       | ADG-502 | asyndgan.site.withhold-body
-            a.yml        | asyndgan.site:;  copy-check: report;  copy-check: pause | ADG-462 | asyndgan.site.copy-check twice
-            a.yml        | asyndgan.site.copy-check=report                       | ADG-462 | line 1
+            a.yml        | asyndgan.site:;  copy-check: pause;  copy-check: pause  | ADG-462 | asyndgan.site.copy-check twice
+            a.yml        | asyndgan.site.copy-check=off                          | ADG-462 | line 1
             a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4
             a.yml        | ;                                                       | ADG-462 | no setting
             a.properties | asyndgan.threads=1;asyndgan.threads=2                   | ADG-462 | asyndgan.threads twice
             a.properties | site.privacy-epsilon=8                                  | ADG-504 | asyndgan.site.privacy-epsilon
-            a.conf       | asyndgan.site.copy-check: report                      | ADG-462 | .yml
+            a.conf       | asyndgan.site.copy-check: pause                       | ADG-462 | .yml
             """)
     void inAFile(String name, String lines, String code, String named) throws IOException {
         Path file = Files.writeString(folder.resolve(name), lines.replace(';', '\n'));
@@ -108,7 +108,7 @@ class MisspeltSettingsTest {
                 """
                 asyndgan:
                   site:
-                    copy-check: report
+                    copy-check: "off"
                     name: file
                   generator:
                     sites: [a, b]
@@ -124,7 +124,7 @@ class MisspeltSettingsTest {
 
         assertThat(Settings.bind(arguments, SiteProperties.class))
                 .extracting(SiteProperties::name, SiteProperties::copyCheck, SiteProperties::labelMap)
-                .containsExactly("flag", CopyCheck.Mode.REPORT, List.of("255=1", "128=1"));
+                .containsExactly("flag", CopyCheck.Mode.OFF, List.of("255=1", "128=1"));
         assertThat(Settings.bind(arguments, LinkProperties.class).kafka()).isEqualTo(Map.of("sasl.mechanism", "PLAIN"));
     }
 

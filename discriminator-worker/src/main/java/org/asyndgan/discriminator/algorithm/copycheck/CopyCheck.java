@@ -88,7 +88,6 @@ public final class CopyCheck {
     /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
-    private final Mode mode;
     private final RunSettings run;
     private final SharedMasks masks;
     private final List<Dihedral> symmetries;
@@ -108,8 +107,7 @@ public final class CopyCheck {
     /** The copy threshold of the view in which {@link #closest} was found. */
     private double threshold;
 
-    private CopyCheck(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
-        this.mode = mode;
+    private CopyCheck(RunSettings run, SharedMasks masks, List<String> patients) {
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
@@ -121,7 +119,6 @@ public final class CopyCheck {
     }
 
     private CopyCheck(CopyCheck indexed) {
-        this.mode = indexed.mode;
         this.symmetries = indexed.symmetries;
         this.masks = indexed.masks;
         this.run = indexed.run;
@@ -196,7 +193,7 @@ public final class CopyCheck {
      * @return empty if the mode is {@link Mode#OFF}
      */
     public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
-        return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(mode, run, masks, patients));
+        return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(run, masks, patients));
     }
 
     /** Returns a check that shares this one's index and thresholds, but has seen no batch. */
@@ -236,7 +233,7 @@ public final class CopyCheck {
 
     /** Checks a replayed batch, to rebuild the {@link State}. Returns whether the site may answer it. */
     public boolean passesAgain(SyntheticBatch batch) {
-        return compare(batch).isEmpty() || mode != Mode.PAUSE;
+        return compare(batch).isEmpty();
     }
 
     private Optional<Alarm> compare(SyntheticBatch batch) {
@@ -292,10 +289,6 @@ public final class CopyCheck {
         images = state.images();
         resemblances.clear();
         resemblances.putAll(state.resemblances());
-    }
-
-    public Mode mode() {
-        return mode;
     }
 
     /** Whether every channel is nearly empty in more than half of the views, as after a run has shrunk the images. */
@@ -468,8 +461,6 @@ public final class CopyCheck {
     public enum Mode {
         /** Refuses the batch and pauses until an operator resumes the site. */
         PAUSE,
-        /** Answers the batch; the alarm is logged and reported in the data card. */
-        REPORT,
         /** Disables the check. */
         OFF
     }

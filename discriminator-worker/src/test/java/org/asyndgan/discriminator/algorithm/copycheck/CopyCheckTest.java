@@ -159,11 +159,11 @@ class CopyCheckTest {
         var speck = new TrainingSample(map(head.image(), i -> i == 650 ? 0.5 : -1), head.labels());
 
         assertThat(TexturedSite.of(RUN, List.of(speck, speck, head))
-                        .check(Mode.REPORT, List.of())
+                        .check(Mode.PAUSE, List.of())
                         .status())
                 .isEqualTo(CopyCheckStatus.OFF);
         assertThat(TexturedSite.of(RUN, List.of(speck, head))
-                        .check(Mode.REPORT, List.of())
+                        .check(Mode.PAUSE, List.of())
                         .status())
                 .isEqualTo(CopyCheckStatus.NO_ALARM);
     }

@@ -71,7 +71,7 @@ final class Membership {
             manifests.put(site, manifest);
             copyChecks.merge(site, manifest.copyCheck(), CopyCheckStatus::and);
         }
-        // A full manifest also carries alarms that were only reported.
+        // A full manifest may also carry an alarm that the site has since resolved.
         boolean hasUnresolvedAlarm = participation.equals(Participation.COPY_ALARM)
                 || (manifest.isStateOnly() && manifest.copyCheck() == CopyCheckStatus.ALARM);
         if (hasUnresolvedAlarm) {

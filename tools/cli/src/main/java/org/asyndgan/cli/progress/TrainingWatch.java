@@ -56,7 +56,7 @@ public final class TrainingWatch {
         if (event.data() instanceof SiteStatus status && status.isCopyAlarm()) {
             return Optional.of(
                     "The copy check of " + event.source() + " has raised an alarm: a synthetic image is very close to"
-                            + " a real one. The data card will report it (" + ErrorCode.COPY_ALARM + ").");
+                            + " a real one. The site has paused (" + ErrorCode.COPY_ALARM + ").");
         }
         if (event.data() instanceof SiteChanged change
                 && !change.participation().is(ParticipationState.JOINED)) {

@@ -16,7 +16,9 @@ import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.protocol.ExchangedBytes;
+import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.memory.MemoryLog;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -32,7 +34,8 @@ public final class InProcessRun {
     /**
      * Sets up the run, and trains the denoiser of each site that has not loaded one.
      *
-     * @param copyChecks an entry for each site with a check; paused sites are never resumed
+     * @param copyChecks an entry for each site whose alarms are to be counted. They pause no site, so the data set is
+     *     for measurements only
      */
     public InProcessRun(
             CentralGenerator generator,
@@ -51,14 +54,14 @@ public final class InProcessRun {
                     new SiteLoop(
                             discriminator,
                             local.denoiser(),
-                            Optional.ofNullable(copyChecks.get(site)),
+                            Optional.empty(),
                             "in-process",
                             discriminator.privacy().isEmpty(),
                             link,
                             SnapshotSchedule.none(),
                             AnswerJournal.inMemory(generator.run()),
                             () -> 0,
-                            SiteObserver.NONE));
+                            copyChecks.containsKey(site) ? checking(local, copyChecks.get(site)) : SiteObserver.NONE));
         }
         var link = log.generatorEnd(() -> Integer.MAX_VALUE);
         this.generator = generator;
@@ -66,6 +69,15 @@ public final class InProcessRun {
                 generator, sites.keySet(), Set.of(), link, SnapshotSchedule.none(), () -> 0, observer);
         sites.values().forEach(SiteLoop::recover);
         loop.recover();
+    }
+
+    private static SiteObserver checking(LocalSite site, CopyCheck check) {
+        return new SiteObserver() {
+            @Override
+            public void answered(SyntheticBatch batch, SiteGradient gradient) {
+                check.check(batch.isDraft() ? site.denoiser().revealedBy(batch) : batch);
+            }
+        };
     }
 
     /**

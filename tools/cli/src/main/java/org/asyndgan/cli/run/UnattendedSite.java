@@ -33,6 +33,13 @@ final class UnattendedSite {
     void requireAvailable(boolean hasExited) {
         SiteHistory history = log.history();
         Optional<AuditEntry> pause = history.pause();
+        if (pause.filter(entry -> entry.text().equals(Participation.COPY_ALARM.reason()))
+                .isPresent()) {
+            throw unavailable("has paused, because a synthetic image is very close to one of its real ones ("
+                    + ErrorCode.COPY_ALARM
+                    + "). The generator may have memorised that image; more data or fewer steps make this less likely."
+                    + " You can accept the risk, and the data card will then report the alarm. " + howToResume());
+        }
         if (pause.isPresent() && pause.get().by().equals(AuditEntry.WORKER)) {
             throw unavailable("has paused itself: " + pause.get().text() + ". Free disk space if the disk is full. "
                     + howToResume() + " If the pause recurs, start a run with a new name.");

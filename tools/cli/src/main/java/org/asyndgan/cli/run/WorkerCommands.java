@@ -80,10 +80,6 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept=all"));
         // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
-        if (!local.properties().containsKey("asyndgan.site.copy-check")) {
-            // Pausing on a copy alarm would protect nothing here, and no operator is present to resume the run.
-            flags.add("--copy-check=REPORT");
-        }
         if (ledgers.containsKey(site)) {
             flags.add("--privacy-ledger=" + ledgers.get(site));
         }

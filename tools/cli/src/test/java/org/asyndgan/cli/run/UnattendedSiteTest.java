@@ -47,6 +47,14 @@ class UnattendedSiteTest {
     }
 
     @Test
+    void aCopyAlarmEndsTheRunAndSaysHowToAcceptIt() {
+        append(AuditEvent.PAUSED, Participation.COPY_ALARM.reason());
+
+        assertThatThrownBy(() -> new UnattendedSite(state, "mercy").requireAvailable(false))
+                .hasMessageContainingAll("mercy", "ADG-450", "memorised", "runs resume");
+    }
+
+    @Test
     void aPersonsPauseNeitherEndsTheRunNorHidesACopyAlarm() {
         append(AuditEvent.PAUSED, Participation.COPY_ALARM.reason());
         execute("runs", "pause", "--state", state.toString());

@@ -86,7 +86,7 @@ final class HostCommand implements Runnable {
         SiteDataset dataset =
                 SiteDataset.load(SiteFolder.open(data).only(Set.of(Split.TRAIN)), RUN.classTable(), RUN.dataset());
         SharedMasks masks = SharedMasks.of(RUN, dataset, secret);
-        CopyCheck check = CopyCheck.of(CopyCheck.Mode.REPORT, RUN, masks, dataset.patients())
+        CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, RUN, masks, dataset.patients())
                 .orElseThrow();
         List<SyntheticBatch> batches = IntStream.range(0, WARM_UP_STEPS + STEPS)
                 .mapToObj(step -> batch(masks, step))

@@ -121,7 +121,7 @@ final class SyntheticSources {
         List<SiteDataset> images =
                 settings.siteFolders().stream().map(this::load).toList();
         List<LocalSite> sites = images.stream().map(this::open).toList();
-        CopyCheck.Mode mode = settings.epsilon().isEmpty() ? CopyCheck.Mode.REPORT : CopyCheck.Mode.OFF;
+        CopyCheck.Mode mode = settings.epsilon().isEmpty() ? CopyCheck.Mode.PAUSE : CopyCheck.Mode.OFF;
         Map<SiteId, CopyCheck> copyChecks = new TreeMap<>();
         for (int i = 0; i < sites.size(); i++) {
             SharedMasks masks = sites.get(i).masks();
