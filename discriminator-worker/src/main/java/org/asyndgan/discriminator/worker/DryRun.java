@@ -216,7 +216,7 @@ final class DryRun {
                 body(properties, images) + sliceOrder(properties, run)
                         + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().hasPartialLabels()
-                                ? " Its masks tell which classes and slices are not annotated, and its gradients, which are zero there, the outline of ignored regions."
+                                ? " Its masks tell which classes and slices are not annotated. They and its gradients, which are zero there, also give the outline of ignored regions."
                                 : "")
                         + (images.dataset().missingChannels().isEmpty()
                                 ? ""
@@ -234,9 +234,6 @@ final class DryRun {
                     case PAUSE ->
                         "If a synthetic image copies a real one, it pauses and notifies the centre, without"
                                 + " identifying the image.";
-                    case REPORT ->
-                        "If a synthetic image copies a real one, it notifies the centre, without identifying the"
-                                + " image, and continues (copy-check).";
                     case OFF ->
                         "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
                 },

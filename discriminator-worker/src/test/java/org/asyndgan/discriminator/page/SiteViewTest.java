@@ -29,6 +29,8 @@ class SiteViewTest {
     private static final int SIDE = 16;
 
     private final SiteView view = new SiteView();
+    private static final RunSettings RUN = RunSettings.DEFAULT.with("image.size", SIDE);
+
     private final SharedMasks masks = masks();
 
     @Test
@@ -120,7 +122,7 @@ class SiteViewTest {
     }
 
     private void opened(String name) {
-        view.opened(RunSettings.DEFAULT.with("name", name), masks, 10, false, "");
+        view.opened(RUN.with("name", name), masks, 10, false, "");
     }
 
     private void answer(int number, int size) {
@@ -153,7 +155,7 @@ class SiteViewTest {
                 new SiteId("mercy"),
                 SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), samples),
                 "a secret of the test".getBytes(StandardCharsets.UTF_8),
-                RunSettings.DEFAULT,
+                RUN,
                 new Seed(1));
     }
 }

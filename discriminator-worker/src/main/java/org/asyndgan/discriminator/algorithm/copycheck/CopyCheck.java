@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +13,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -28,7 +31,8 @@ import org.asyndgan.protocol.SyntheticBatch;
  * <p>Every synthetic image is compared with every real view by its {@link ImageSketch}, under the run's symmetries and
  * mirroring, and shifted by up to 3/64 of its side. The closest views, and the view that belongs to the image's own
  * mask, are then compared by correlating the detail that the mask does not explain ({@link ImageDetail}). Nothing is
- * sampled, so there is no gap that the centre could predict.
+ * sampled, so there is no gap that the centre could predict. A patch is compared with the same place in each real view,
+ * after that view is flipped.
  *
  * <p>Thresholds are calibrated on r, the correlation that one in ten real images reaches with its nearest neighbour
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2, and at least 0.8 (0.9 for a
@@ -78,17 +82,15 @@ public final class CopyCheck {
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
-    /** Views per channel whose detail, about 60 kB, is kept. The others' is computed whenever it is needed. */
+    /** Views per channel whose detail, about 60 kB, is kept. That of the others, and of patches, is computed whenever it is needed. */
     static final int KEPT_DETAILS = 256;
 
     /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
-    private final Mode mode;
+    private final RunSettings run;
     private final SharedMasks masks;
     private final List<Dihedral> symmetries;
-    private final boolean isRgb;
-    private final int channelCount;
     private final List<String> patients;
     private final List<Channel> channels;
 
@@ -105,25 +107,21 @@ public final class CopyCheck {
     /** The copy threshold of the view in which {@link #closest} was found. */
     private double threshold;
 
-    private CopyCheck(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
-        this.mode = mode;
+    private CopyCheck(RunSettings run, SharedMasks masks, List<String> patients) {
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
-        this.isRgb = run.isRgb();
-        this.channelCount = isRgb ? 1 : run.channels();
+        this.run = run;
         this.patients = patients;
-        this.channels = index(/* isDraft= */ false);
+        this.channels = index(Frame.ofPatches(run));
         this.draftChannels = new AtomicReference<>();
         this.threshold = lowestThreshold();
     }
 
     private CopyCheck(CopyCheck indexed) {
-        this.mode = indexed.mode;
         this.symmetries = indexed.symmetries;
         this.masks = indexed.masks;
-        this.isRgb = indexed.isRgb;
-        this.channelCount = indexed.channelCount;
+        this.run = indexed.run;
         this.patients = indexed.patients;
         this.channels = indexed.channels;
         this.draftChannels = indexed.draftChannels;
@@ -134,17 +132,14 @@ public final class CopyCheck {
         return channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
     }
 
-    private List<Channel> index(boolean isDraft) {
-        return viewsByChannel(isDraft).stream()
+    private List<Channel> index(Frame frame) {
+        return viewsByChannel(frame).stream()
                 .map(views -> calibrated(views.get(0).channel(), views))
                 .toList();
     }
 
-    private TrainingSample real(String mask, boolean isDraft) {
-        return isDraft ? masks.draftSample(mask) : masks.sample(new MaskUse(mask, 0));
-    }
-
-    private Collection<List<View>> viewsByChannel(boolean isDraft) {
+    private Collection<List<View>> viewsByChannel(Frame frame) {
+        int channelCount = run.isRgb() ? 1 : run.channels();
         Map<Integer, List<View>> views = new TreeMap<>();
         List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
@@ -153,22 +148,28 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                TrainingSample real = real(id, isDraft);
-                FloatTensor patch = known(real);
+                TrainingSample real = frame.isDraft() ? masks.draftSample(id) : masks.wholeSample(id);
+                FloatTensor known = known(real);
                 for (int channel = 0; channel < channelCount; channel++) {
-                    GreyGrid grid = grid(patch, channel);
-                    if (grid.content() >= MIN_CONTENT) {
-                        var sketch = new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)));
+                    GreyGrid grid = grid(known, channel);
+                    if (hasContent(frame, grid)) {
+                        float[] means =
+                                GreyGrid.resampled(known, channel, run.isRgb() ? known.dim(0) : 1, frame.cells());
                         List<View> ofChannel = views.computeIfAbsent(channel, first -> new ArrayList<>());
-                        ImageDetail detail =
-                                ofChannel.size() < KEPT_DETAILS ? new ImageDetail(grid, real.labels()) : null;
+                        RealPatch kept =
+                                frame.isWhole() && ofChannel.size() < KEPT_DETAILS ? patch(real, channel) : null;
                         ofChannel.add(new View(
-                                id, isDraft, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT, detail));
+                                id, frame, channel, image, patient, new SketchMap(means, frame.cells()), kept));
                     }
                 }
             }
         }
         return views.values();
+    }
+
+    /** Whether a whole view has enough content for one patch. */
+    private static boolean hasContent(Frame frame, GreyGrid whole) {
+        return whole.content() * frame.patches() >= MIN_CONTENT;
     }
 
     private Channel calibrated(int index, List<View> views) {
@@ -192,7 +193,7 @@ public final class CopyCheck {
      * @return empty if the mode is {@link Mode#OFF}
      */
     public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
-        return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(mode, run, masks, patients));
+        return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(run, masks, patients));
     }
 
     /** Returns a check that shares this one's index and thresholds, but has seen no batch. */
@@ -205,8 +206,13 @@ public final class CopyCheck {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
-        GreyGrid grid = grid(known(real(view.mask(), view.isDraft())), view.channel());
-        return matches(grid, others, view.mask()).stream()
+        MaskUse use = masks.randomUse(view.mask(), Dihedral.IDENTITY, new Seed(view.image()).random());
+        return matches(
+                        grey(known(real(view, view.frame().place(use, Dihedral.IDENTITY))), view.channel()),
+                        view.frame(),
+                        others,
+                        use)
+                .stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
                 .max()
@@ -227,26 +233,27 @@ public final class CopyCheck {
 
     /** Checks a replayed batch, to rebuild the {@link State}. Returns whether the site may answer it. */
     public boolean passesAgain(SyntheticBatch batch) {
-        return compare(batch).isEmpty() || mode != Mode.PAUSE;
+        return compare(batch).isEmpty();
     }
 
     private Optional<Alarm> compare(SyntheticBatch batch) {
         List<Alarm> raised = new ArrayList<>();
+        Frame frame = batch.isDraft() ? Frame.ofDrafts(run) : Frame.ofPatches(run);
         List<TrainingSample> samples =
                 batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
         if (batch.isDraft() && draftChannels.get() == null) {
-            draftChannels.set(index(/* isDraft= */ true));
+            draftChannels.set(index(frame));
         }
         for (int row = 0; row < batch.size(); row++) {
-            String mask = batch.masks().get(row).mask();
+            MaskUse use = batch.masks().get(row);
             FloatTensor image = known(samples.get(row));
             for (Channel channel : batch.isDraft() ? draftChannels.get() : channels) {
-                for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
+                for (Match match : matches(grey(image, channel.index()), frame, channel.views(), use)) {
                     if (match.correlation() > closest) {
                         closest = match.correlation();
-                        threshold = channel.copyThreshold(match.view());
+                        threshold = channel.copyThreshold(match);
                     }
-                    judge(match, mask, channel).ifPresent(raised::add);
+                    judge(match, use.mask(), channel).ifPresent(raised::add);
                 }
             }
             if (++images % masks.count() == 0) {
@@ -258,14 +265,16 @@ public final class CopyCheck {
     }
 
     private Optional<Alarm> judge(Match match, String mask, Channel channel) {
-        double copyThreshold = channel.copyThreshold(match.view());
+        double copyThreshold = channel.copyThreshold(match);
         int image = match.view().image();
         if (match.correlation() >= copyThreshold) {
             return Optional.of(new Alarm(Kind.COPY, image, match.correlation(), copyThreshold));
         }
         boolean resembles = match.view().mask().equals(mask) && match.correlation() >= channel.resemblanceThreshold();
         String view = mask + "/" + channel.index();
-        if (resembles && !match.view().isDraft() && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
+        if (resembles
+                && !match.view().frame().isDraft()
+                && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
             resemblances.remove(view);
             return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), channel.resemblanceThreshold()));
         }
@@ -282,18 +291,14 @@ public final class CopyCheck {
         resemblances.putAll(state.resemblances());
     }
 
-    public Mode mode() {
-        return mode;
-    }
-
     /** Whether every channel is nearly empty in more than half of the views, as after a run has shrunk the images. */
     public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) {
         int[] covered = new int[run.isRgb() ? 1 : run.channels()];
         for (String id : masks.ids()) {
-            FloatTensor image = known(masks.sample(new MaskUse(id, 0)));
+            FloatTensor image = known(masks.wholeSample(id));
             for (int channel = 0; channel < covered.length; channel++) {
                 GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
-                covered[channel] += grid.content() >= MIN_CONTENT ? 1 : 0;
+                covered[channel] += hasContent(Frame.ofPatches(run), grid) ? 1 : 0;
                 if (isEnough(covered[channel], masks)) {
                     return false;
                 }
@@ -320,10 +325,11 @@ public final class CopyCheck {
     }
 
     /** Correlates an image with the view of its own mask and with the closest competing views. */
-    private List<Match> matches(GreyGrid image, List<View> among, String ownMask) {
-        List<Pose> poses = poses(image);
+    private List<Match> matches(FloatTensor image, Frame frame, List<View> among, MaskUse use) {
+        String ownMask = use.mask();
+        List<Orientation> orientations = orientations(image, frame, use);
         List<Candidate> candidates = among.stream()
-                .map(view -> new Candidate(view, bestSimilarity(view, poses)))
+                .map(view -> new Candidate(view, bestSimilarity(view, orientations)))
                 .toList();
         Optional<Candidate> own = candidates.stream()
                 .filter(candidate -> candidate.view().mask().equals(ownMask))
@@ -341,47 +347,81 @@ public final class CopyCheck {
             }
         }
         return Stream.concat(own.stream(), rivals.stream())
-                .map(candidate -> match(image, poses, candidate.view()))
+                .map(candidate -> match(orientations, candidate.view()))
                 .toList();
     }
 
-    private List<Pose> poses(GreyGrid image) {
-        List<Pose> poses = new ArrayList<>();
-        for (int top : SHIFTS) {
-            for (int left : SHIFTS) {
-                FloatTensor cells = ImageSketch.cells(image.shifted(top, left));
-                for (Dihedral symmetry : symmetries) {
-                    poses.add(new Pose(top, left, symmetry, new ImageSketch(symmetry.of(cells))));
-                }
-            }
-        }
-        return poses;
+    /** Undoes each of the run's symmetries, and the flip that the batch claims, which the centre is free to choose. */
+    private List<Orientation> orientations(FloatTensor image, Frame frame, MaskUse use) {
+        return Stream.concat(symmetries.stream(), Stream.of(new Dihedral(use.flip()).inverse()))
+                .distinct()
+                .map(symmetry -> orientation(GreyGrid.of(symmetry.of(image), 0, 1), frame, frame.place(use, symmetry)))
+                .toList();
     }
 
-    private static float bestSimilarity(View view, List<Pose> poses) {
+    private Orientation orientation(GreyGrid image, Frame frame, Crop place) {
+        int row = frame.nearestCell(place.top());
+        int column = frame.nearestCell(place.left());
+        GreyGrid onCells = image.moved(frame.shiftToCell(place.top()), frame.shiftToCell(place.left()));
+        List<Shift> shifts = new ArrayList<>();
+        for (int top : SHIFTS) {
+            for (int left : SHIFTS) {
+                shifts.add(new Shift(top, left, ImageSketch.of(onCells.shifted(top, left))));
+            }
+        }
+        return new Orientation(image, place, row, column, shifts);
+    }
+
+    private static float bestSimilarity(View view, List<Orientation> orientations) {
         float highest = 0;
-        for (Pose pose : poses) {
-            float similarity = view.sketch().similarity(pose.sketch());
-            highest = similarity > highest ? similarity : highest;
+        for (Orientation orientation : orientations) {
+            ImageSketch real = orientation.sketchOf(view);
+            for (Shift shift : orientation.shifts()) {
+                float similarity = real.similarity(shift.sketch());
+                highest = similarity > highest ? similarity : highest;
+            }
         }
         return highest;
     }
 
-    private Match match(GreyGrid image, List<Pose> poses, View view) {
-        List<GreyGrid> posed = poses.stream()
-                .sorted(Comparator.comparingDouble(pose -> -view.sketch().similarity(pose.sketch())))
+    private Match match(List<Orientation> orientations, View view) {
+        List<Pose> poses = new ArrayList<>();
+        for (Orientation orientation : orientations) {
+            ImageSketch real = orientation.sketchOf(view);
+            orientation
+                    .shifts()
+                    .forEach(shift -> poses.add(new Pose(orientation, shift, real.similarity(shift.sketch()))));
+        }
+        Map<Crop, List<GreyGrid>> byPlace = new LinkedHashMap<>();
+        poses.stream()
+                .sorted(Comparator.comparingDouble(Pose::similarity).reversed())
                 .limit(POSES)
-                .map(pose -> image.posed(pose.top(), pose.left(), pose.symmetry()))
-                .toList();
-        return new Match(view, detail(view).correlation(posed));
+                .forEach(pose -> byPlace.computeIfAbsent(pose.orientation().place(), first -> new ArrayList<>())
+                        .add(pose.image()));
+        return byPlace.entrySet().stream()
+                .map(entry -> patch(view, entry.getKey()).match(view, entry.getValue()))
+                .max(Comparator.comparingDouble(Match::correlation))
+                .orElseThrow();
     }
 
-    private ImageDetail detail(View view) {
-        if (view.detailOrNull() != null) {
-            return view.detailOrNull();
+    private RealPatch patch(View view, Crop place) {
+        if (view.keptOrNull() != null) {
+            return view.keptOrNull();
         }
-        TrainingSample real = real(view.mask(), view.isDraft());
-        return new ImageDetail(grid(known(real), view.channel()), real.labels());
+        return patch(real(view, place), view.channel());
+    }
+
+    private RealPatch patch(TrainingSample real, int channel) {
+        FloatTensor image = known(real);
+        return new RealPatch(
+                new ImageDetail(real.withImage(image), channel, run.isRgb() ? image.dim(0) : 1),
+                grid(image, channel).content());
+    }
+
+    private TrainingSample real(View view, Crop place) {
+        return view.frame().isDraft()
+                ? masks.draftSample(view.mask())
+                : masks.sample(new MaskUse(view.mask(), 0, place.top(), place.left()));
     }
 
     /** D does not see unknown pixels, so noise there must not hide a copy. They get the others' mean, which adds no edge. */
@@ -406,16 +446,21 @@ public final class CopyCheck {
         return FloatTensor.adopt(values, sample.image().shape());
     }
 
+    /** Returns [1, N, N]. It is flipped at this size, because resampling to the grid is not symmetric. */
+    private FloatTensor grey(FloatTensor image, int channel) {
+        int side = image.dim(1);
+        return FloatTensor.adopt(
+                GreyGrid.resampled(image, channel, run.isRgb() ? image.dim(0) : 1, side), 1, side, side);
+    }
+
     private GreyGrid grid(FloatTensor image, int channel) {
-        return GreyGrid.of(image, channel, isRgb ? image.dim(0) : 1);
+        return GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
     }
 
     /** What a site does about an alarm. */
     public enum Mode {
         /** Refuses the batch and pauses until an operator resumes the site. */
         PAUSE,
-        /** Answers the batch; the alarm is logged and reported in the data card. */
-        REPORT,
         /** Disables the check. */
         OFF
     }
@@ -455,28 +500,47 @@ public final class CopyCheck {
         public static final State INITIAL = new State(0, Map.of());
     }
 
-    /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
+    /** One channel of the real image of a shared mask. An uncropped image has a single view. */
     private record View(
             String mask,
-            boolean isDraft,
+            Frame frame,
             int channel,
             int image,
             String patient,
-            ImageSketch sketch,
-            boolean isSparse,
-            ImageDetail detailOrNull) {}
+            SketchMap sketches,
+            RealPatch keptOrNull) {}
 
-    /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
-    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {
-        double copyThreshold(View view) {
-            return view.isSparse() ? Math.max(copyThreshold, MIN_SPARSE_COPY) : copyThreshold;
+    /** The part of a view that an image is compared with. */
+    private record RealPatch(ImageDetail detail, int content) {
+
+        Match match(View view, List<GreyGrid> poses) {
+            return new Match(view, content < MIN_CONTENT ? 0 : detail.correlation(poses), content < SPARSE_CONTENT);
         }
     }
 
-    /** A synthetic image, shifted and then flipped or rotated. */
-    private record Pose(int top, int left, Dihedral symmetry, ImageSketch sketch) {}
+    /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
+    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {
+        double copyThreshold(Match match) {
+            return match.isSparse() ? Math.max(copyThreshold, MIN_SPARSE_COPY) : copyThreshold;
+        }
+    }
+
+    /** A flipped or rotated synthetic image, its place in the real views, and the cell nearest to that place. */
+    private record Orientation(GreyGrid image, Crop place, int row, int column, List<Shift> shifts) {
+        ImageSketch sketchOf(View view) {
+            return view.sketches().at(row, column);
+        }
+    }
+
+    private record Shift(int top, int left, ImageSketch sketch) {}
+
+    private record Pose(Orientation orientation, Shift shift, float similarity) {
+        GreyGrid image() {
+            return orientation.image().moved(shift.top(), shift.left());
+        }
+    }
 
     private record Candidate(View view, float similarity) {}
 
-    private record Match(View view, double correlation) {}
+    private record Match(View view, double correlation, boolean isSparse) {}
 }

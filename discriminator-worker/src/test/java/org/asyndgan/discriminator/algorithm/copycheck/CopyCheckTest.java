@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -23,7 +24,11 @@ import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -84,6 +89,32 @@ class CopyCheckTest {
                 .hasValue(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"128, 64", "200, 96", "64, 32"})
+    void findsACopiedPatchAtAnyPositionUnderAnyMask(int size, int patch) {
+        RunSettings run = RUN.with(Map.of(
+                "image.size", size, "image.patch", patch, "generator.kind", "REFINER", "image.symmetry", "DIHEDRAL"));
+        TexturedSite large = TexturedSite.of(run, PATIENTS);
+        CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+        var random = new SplittableRandom(1);
+        List<String> ids =
+                large.masks().idsOfCases().stream().map(one -> one.get(0)).toList();
+
+        for (int image = 0; image < PATIENTS; image++) {
+            MaskUse copied = large.masks().randomUse(ids.get(image), new Dihedral(image % 8), random);
+            var claimed = new MaskUse(ids.get(random.nextInt(PATIENTS)), 0, copied.top(), copied.left());
+            FloatTensor honest = copied.patch(run)
+                    .of(new Dihedral(copied.flip())
+                            .of(head(run, image, 100 + image).image()));
+            FloatTensor copy = noisy(large.masks().sample(copied).image().times(0.8), 0.02);
+
+            assertThat(ofLarge.check(large.batch(0, copied, honest))).isEmpty();
+            assertThat(ofLarge.check(large.batch(0, claimed, copy)).map(Alarm::image))
+                    .as("%s", copied)
+                    .hasValue(image);
+        }
+    }
+
     @Test
     void findsACopyOfAnImageWhoseDetailIsNotKept() {
         int last = CopyCheck.KEPT_DETAILS;
@@ -128,11 +159,11 @@ class CopyCheckTest {
         var speck = new TrainingSample(map(head.image(), i -> i == 650 ? 0.5 : -1), head.labels());
 
         assertThat(TexturedSite.of(RUN, List.of(speck, speck, head))
-                        .check(Mode.REPORT, List.of())
+                        .check(Mode.PAUSE, List.of())
                         .status())
                 .isEqualTo(CopyCheckStatus.OFF);
         assertThat(TexturedSite.of(RUN, List.of(speck, head))
-                        .check(Mode.REPORT, List.of())
+                        .check(Mode.PAUSE, List.of())
                         .status())
                 .isEqualTo(CopyCheckStatus.NO_ALARM);
     }
@@ -216,6 +247,38 @@ class CopyCheckTest {
         assertThat(ofEmpty.check(empty.batch(0, 0, flat.image(), black.image())))
                 .isEmpty();
         assertThat(ofEmpty.summary().closest()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"48, false", "96, false", "128, false", "256, false", "64, true", "128, true"})
+    void passesImagesThatDependOnlyOnTheMaskAtAnySize(int size, boolean hasUnknown) {
+        RunSettings run = RUN.with("image.size", size);
+        Random random = new Random(2);
+        List<TrainingSample> samples = IntStream.range(0, 4)
+                .mapToObj(i -> {
+                    IntToDoubleFunction radius = p -> Math.hypot(p / size - 0.4 * size - 3 * i, p % size - 0.5 * size);
+                    LabelMap rings =
+                            LabelMap.generate(size, size, 2, p -> radius.applyAsDouble(p) % (9 + 2 * i) < 4 ? 1 : 0);
+                    LabelMap unknown =
+                            LabelMap.generate(size, size, 2, p -> (p / size / (5 + i) + p % size / 7) % 3 == 0 ? 1 : 0);
+                    return new TrainingSample(
+                            FloatTensor.generate(p -> rings.at(p) - 0.5 + 0.03 * random.nextGaussian(), 1, size, size),
+                            rings,
+                            hasUnknown ? new Unlabelled(Map.of(), unknown) : Unlabelled.NONE);
+                })
+                .toList();
+        TexturedSite plain = TexturedSite.of(run, samples);
+        CopyCheck ofPlain = plain.check(Mode.PAUSE, List.of());
+
+        for (int i = 0; i < samples.size(); i++) {
+            FloatTensor means = samples.get(i).classMeans();
+            FloatTensor blurred = new Resize(size, size).of(new Resize(size / 2, size / 2).of(means));
+            ofPlain.check(plain.batch(0, i, means, means.times(0.5), blurred, noisy(means, 0.02)));
+        }
+
+        assertThat(ofPlain.summary().closest()).isLessThan(0.5);
+        assertThat(ofPlain.check(plain.batch(0, 2, plain.real(2))).map(Alarm::image))
+                .hasValue(2);
     }
 
     @Test
