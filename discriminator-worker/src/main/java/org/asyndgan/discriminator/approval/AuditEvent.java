@@ -24,6 +24,8 @@ public enum AuditEvent {
     RESUMED,
     /** The site's state in a run has changed. The text is the state as reported to the centre. */
     STATE,
+    /** The site has finished training its denoiser for a run, or trains none. The text gives the verdict and its reasons. */
+    DENOISER,
     /** The site is about to share masks in a run for the first time. The text is the fingerprint of its data. */
     SHARING,
     /** The details count the masks, numbers of class statistics, answers and events sent in a run so far. */

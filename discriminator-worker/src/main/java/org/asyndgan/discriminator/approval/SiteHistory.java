@@ -36,10 +36,11 @@ public final class SiteHistory {
     /** By name, in the order of their latest reviews. */
     private final Map<String, Run> runs = new LinkedHashMap<>();
 
-    // These three are keyed by the run file's hash, so that they outlast a replacement of the file.
+    // These four are keyed by the run file's hash, so that they outlast a replacement of the file.
     private final Set<String> declinedFiles = new HashSet<>();
     private final Map<String, String> sharedData = new HashMap<>();
     private final Map<String, Map<String, String>> sent = new HashMap<>();
+    private final Map<String, String> denoisers = new HashMap<>();
 
     /** The two latest distinct reviews that were approved, latest first. */
     private final List<AuditEntry> approvedReviews = new ArrayList<>();
@@ -63,6 +64,7 @@ public final class SiteHistory {
                 sharedData.putIfAbsent(entry.sha256(), entry.text());
                 openRun(entry.run(), entry.sha256()).ifPresent(run -> run.isInUse = true);
             }
+            case DENOISER -> denoisers.put(entry.sha256(), entry.text());
             case SENT -> sent.put(entry.sha256(), entry.details());
             case PAUSED, SHUT_DOWN -> {
                 pause = Optional.of(entry);
@@ -209,6 +211,11 @@ public final class SiteHistory {
     /** The fingerprint of the data with which the site first joined a run; empty if it never has. */
     public synchronized Optional<String> sharedData(String sha256) {
         return Optional.ofNullable(sharedData.get(sha256));
+    }
+
+    /** The text of the latest {@link AuditEvent#DENOISER} entry of a run file; empty if there is none. */
+    public synchronized String denoiser(String sha256) {
+        return denoisers.getOrDefault(sha256, "");
     }
 
     /** The details of the latest {@link AuditEvent#SENT} entry of a run file. */

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
@@ -46,6 +47,16 @@ final class RealImages {
             case "nearest" -> Optional.of(Drawing.image(nearest(scored).image(), run.isRgb()));
             case "mask", "overlay" ->
                 Drawing.of(kind).map(drawing -> drawing.png(masks.labels(scored.mask()), scored.image(), run.isRgb()));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Renders the mask, the real image or the reconstruction of a slice; empty for an unknown kind. */
+    Optional<byte[]> png(Reconstruction slice, String kind) {
+        return switch (kind) {
+            case "mask" -> Optional.of(Drawing.mask(slice.real().labels()));
+            case "real" -> Optional.of(Drawing.image(slice.real().image(), run.isRgb()));
+            case "reconstruction" -> Optional.of(Drawing.image(slice.image(), run.isRgb()));
             default -> Optional.empty();
         };
     }

@@ -82,6 +82,13 @@ record SiteController(
         return view.image(number, row).flatMap(scored -> view.real().flatMap(real -> real.png(scored, kind)));
     }
 
+    /** Renders one of the denoiser's closest reconstructions; {@code kind} is mask, real or reconstruction. */
+    @Get("/api/reconstructions/{rank}/{kind}.png")
+    @Produces(MediaType.IMAGE_PNG)
+    Optional<byte[]> reconstruction(@PathVariable int rank, @PathVariable String kind) {
+        return view.reconstruction(rank).flatMap(slice -> view.real().flatMap(real -> real.png(slice, kind)));
+    }
+
     /** Returns the runs that the site has seen and the latest entries of its audit log, omitting superseded counts. */
     @Get("/api/audit")
     Audit audit() {

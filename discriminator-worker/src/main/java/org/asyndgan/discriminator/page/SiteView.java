@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
@@ -41,6 +44,7 @@ public final class SiteView {
     /** Releases the real images, and hides the gallery until a run is opened. The charts are kept. */
     public synchronized void releaseImages() {
         shown.real = Optional.empty();
+        shown.closest = List.of();
     }
 
     /** Called when the worker connects to a run. Charts and images are kept if it is the same run as before. */
@@ -81,6 +85,24 @@ public final class SiteView {
                 (name, value) -> shown.series.put(name, batch.generatedBy().step(), at.toEpochMilli(), value));
     }
 
+    /** Records the progress or the verdict of the denoiser's training. */
+    public synchronized void denoiser(DenoiserTraining training) {
+        shown.closest = training.result().map(TrainedDenoiser::closest).orElse(List.of());
+        shown.denoiser = new DenoiserStatus(
+                training.steps(),
+                training.maxSteps(),
+                training.isChecking(),
+                training.isDone() ? training.description() : null,
+                shown.closest.stream().map(Reconstruction::correlation).toList());
+    }
+
+    /** Counts an answer to a draft batch. Its images are mostly noise, so the gallery omits them. */
+    public synchronized void denoised(SyntheticBatch batch) {
+        shown.batches++;
+        shown.draftBatches++;
+        shown.images += batch.size();
+    }
+
     public synchronized void refused() {
         shown.refused++;
     }
@@ -106,11 +128,13 @@ public final class SiteView {
                 shown.state,
                 shown.problem,
                 shown.batches,
+                shown.draftBatches,
                 shown.images,
                 shown.refused,
                 shown.real.isPresent() ? shown.gallery.pinLatest().orElse(null) : null,
                 shown.snapshotAt,
                 shown.budget,
+                shown.real.isPresent() ? shown.denoiser : null,
                 shown.real.isPresent() ? shown.gallery.entries() : List.of(),
                 shown.series.names());
     }
@@ -123,6 +147,10 @@ public final class SiteView {
         return shown.gallery.image(number, row);
     }
 
+    synchronized Optional<Reconstruction> reconstruction(int rank) {
+        return rank >= 0 && rank < shown.closest.size() ? Optional.of(shown.closest.get(rank)) : Optional.empty();
+    }
+
     synchronized Optional<RealImages> real() {
         return shown.real;
     }
@@ -131,12 +159,15 @@ public final class SiteView {
         final Series series = new Series(BUCKETS, MAX_SERIES);
         final Gallery gallery = new Gallery();
         Optional<RealImages> real = Optional.empty();
+        List<Reconstruction> closest = List.of();
         Facts facts;
+        DenoiserStatus denoiser;
         PrivacyStatement budget;
         Long snapshotAt;
         String state = "waiting for a run";
         String problem = "";
         long batches;
+        long draftBatches;
         long images;
         long refused;
     }
@@ -163,13 +194,23 @@ public final class SiteView {
             String state,
             String problem,
             long batches,
+            long draftBatches,
             long images,
             long refused,
             Judged judged,
             Long snapshotAt,
             PrivacyStatement budget,
+            DenoiserStatus denoiser,
             List<Judged> gallery,
             List<String> seriesNames) {}
+
+    /**
+     * The state of the denoiser's training.
+     *
+     * @param verdict null until the training is done
+     * @param correlations those of the closest reconstructions, which the page can request by rank
+     */
+    record DenoiserStatus(long steps, long maxSteps, boolean isChecking, String verdict, List<Double> correlations) {}
 
     /**
      * The rows of a batch that the page can request.

@@ -6,7 +6,7 @@ import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.WorkerArguments;
 
-/** Trains one site's discriminator and answers the generator's batches, one run at a time. */
+/** Trains one site's denoiser and discriminator and answers the generator's batches, one run at a time. */
 public final class DiscriminatorWorker {
 
     static final String KIND = "site";
@@ -23,10 +23,18 @@ public final class DiscriminatorWorker {
      *
      * @param arguments the worker's arguments; their run flags are applied to the defaults to define the run
      * @param folder must be missing or empty
+     * @param progress is told after each step of the denoiser's training, which can take minutes
      * @return a summary for the person who approves runs
      * @throws CodedException ADG-424 if the folder is not empty or cannot be written
      */
-    public static String dryRun(WorkerArguments arguments, Path folder) {
-        return Settings.withBean(KIND, arguments, DryRun.class, dryRun -> dryRun.write(folder.toAbsolutePath()));
+    public static String dryRun(WorkerArguments arguments, Path folder, TrainingProgress progress) {
+        return Settings.withBean(
+                KIND, arguments, DryRun.class, dryRun -> dryRun.write(folder.toAbsolutePath(), progress));
+    }
+
+    /** Receives the progress of a training, which may stop before its last step. */
+    @FunctionalInterface
+    public interface TrainingProgress {
+        void trained(long steps, long maxSteps);
     }
 }

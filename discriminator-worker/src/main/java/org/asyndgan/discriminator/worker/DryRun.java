@@ -20,12 +20,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
+import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.discriminator.worker.DiscriminatorWorker.TrainingProgress;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.kafka.codec.Topics;
@@ -38,6 +46,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.page.Drawing;
 import org.asyndgan.runtime.setting.EngineProperties;
 import org.asyndgan.runtime.setting.SettingsLine;
@@ -50,6 +59,7 @@ import org.asyndgan.schemas.SiteStatusField;
  * Writes everything that a site would publish on joining a run to a folder, so that it can be reviewed first.
  *
  * <p>It uses the same codecs as Kafka and spends no privacy budget. It creates the site's secret if that is missing.
+ * If the run is within the policy, it trains and checks the denoiser as the worker would.
  *
  * <ul>
  *   <li>{@code summary.txt}: a summary for the person who approves runs
@@ -57,6 +67,7 @@ import org.asyndgan.schemas.SiteStatusField;
  *   <li>{@code manifest.json}, {@code events.json}: the complete records
  *   <li>{@code later.txt}: the fields of the records that the site would send during training
  *   <li>{@code settings.txt}, {@code run.json}: the settings used
+ *   <li>{@code never-sent/}: real images, each beside the denoiser's reconstruction of it
  * </ul>
  */
 @Singleton
@@ -90,18 +101,18 @@ final class DryRun {
     }
 
     /** Writes the files and returns the summary, after any guesses about names. */
-    String write(Path folder) {
+    String write(Path folder, TrainingProgress progress) {
         CaseCache cache = SiteImages.cache(state, site + ".dry-run");
         try {
             List<String> lines = new ArrayList<>(SiteImages.names(properties, state, run));
-            lines.add(write(folder, SiteImages.read(properties, state, cache, run, 0)));
+            lines.add(write(folder, SiteImages.read(properties, state, cache, run, 0), progress));
             return String.join("\n", lines);
         } finally {
             cache.discard();
         }
     }
 
-    private String write(Path folder, SiteImages images) {
+    private String write(Path folder, SiteImages images, TrainingProgress progress) {
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
         SharedMasks masks = images.shared(properties, secret);
         Optional<PrivacyStatement> privacy = properties
@@ -111,9 +122,15 @@ final class DryRun {
                         .statement(ledgerState.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(
                 UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy);
-        String summary = summary(manifest, images, masks, folder);
+        DenoiserPlan plan = images.denoiserPlan(properties, masks, secret);
+        Optional<String> violation = policyViolation(images, masks);
         try {
             requireEmpty(folder);
+            String verdict = violation.orElse("The run is within the site's policy.");
+            if (violation.isEmpty() && plan.obstacle().isEmpty()) {
+                verdict += "\n" + tryDenoiser(plan, folder.resolve("never-sent"), progress);
+            }
+            String summary = summary(disclosure(properties, images, plan, manifest), verdict, folder);
             writeMasks(masks, folder);
             JSON.writeValue(
                     folder.resolve("manifest.json").toFile(),
@@ -139,6 +156,27 @@ final class DryRun {
                 throw unusable(
                         folder, "is not empty, and its files could be mistaken for what the site" + " publishes", null);
             }
+        }
+    }
+
+    /** Trains and checks the denoiser, writes its closest reconstructions, and describes the result. */
+    private String tryDenoiser(DenoiserPlan plan, Path folder, TrainingProgress progress) throws IOException {
+        try (var training = DenoiserTraining.open(plan, SnapshotSchedule.none(), /* mayTrain= */ true)) {
+            while (!training.isDone()) {
+                training.advance();
+                progress.trained(training.steps(), training.maxSteps());
+            }
+            List<Reconstruction> closest =
+                    training.result().map(TrainedDenoiser::closest).orElse(List.of());
+            for (int i = 0; i < closest.size(); i++) {
+                byte[] png = Drawing.image(closest.get(i).sideBySide(), run.isRgb());
+                AtomicFile.writePrivate(folder.resolve("reconstruction-" + (i + 1) + ".png"), png);
+            }
+            return training.description()
+                    + (closest.isEmpty()
+                            ? ""
+                            : " The closest reconstructions are in " + folder + ", each to the right of its original."
+                                    + " These files show REAL IMAGES, and are never sent.");
         }
     }
 
@@ -170,11 +208,11 @@ final class DryRun {
         return events;
     }
 
-    private String summary(SiteManifest manifest, SiteImages images, SharedMasks masks, Path folder) {
+    private String summary(String disclosure, String verdict, Path folder) {
         return String.join(
                 "\n",
-                disclosure(properties, images, manifest),
-                policyVerdict(images, masks),
+                disclosure,
+                verdict,
                 "Other runs may request larger or more masks. To refuse them, start the site with --allow image.size="
                         + run.image().size() + ",image.views=" + run.image().views() + ",image.fit="
                         + run.image().fit() + ".",
@@ -184,23 +222,23 @@ final class DryRun {
                 "No connection was made and nothing was sent.");
     }
 
-    private String policyVerdict(SiteImages images, SharedMasks masks) {
+    private Optional<String> policyViolation(SiteImages images, SharedMasks masks) {
         var policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), UnaryOperator.identity());
         try {
             policy.check(images, masks, properties.effectiveCopyCheck());
-            return "The run is within the site's policy.";
+            return Optional.empty();
         } catch (CodedException e) {
             String verdict = "The site would decline the run. " + e.getMessage();
             if (!policy.allowsResolution(images)) {
                 verdict += " The smallest image is " + images.smallest().name() + ", with a longer side of "
                         + images.smallest().pixels() + " pixels at this scale.";
             }
-            return verdict;
+            return Optional.of(verdict);
         }
     }
 
     /** Describes which data leaves the site if it joins a run with this manifest. The text contains no file names. */
-    static String disclosure(SiteProperties properties, SiteImages images, SiteManifest manifest) {
+    static String disclosure(SiteProperties properties, SiteImages images, DenoiserPlan plan, SiteManifest manifest) {
         RunSettings run = images.run();
         int size = run.image().size();
         return String.join(
@@ -224,6 +262,7 @@ final class DryRun {
                                 ? ""
                                 : " Its gradients are zero in the channels that it lacks, which reveals them: "
                                         + String.join(", ", images.dataset().missingChannels()) + "."),
+                denoiser(plan),
                 "For each batch of synthetic images it would then send a gradient, and occasionally an event. The"
                         + " run has "
                         + counted(run.steps(), "step") + ".",
@@ -240,7 +279,20 @@ final class DryRun {
                         "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
                 },
                 privacy(manifest),
-                "What stays at the site: its images, the discriminator, file names, patient ids, and which mask belongs to which image.");
+                "What stays at the site: its images, its networks, file names, patient ids, and which mask belongs to which image.");
+    }
+
+    private static String denoiser(DenoiserPlan plan) {
+        RunSettings run = plan.run();
+        return plan.obstacle()
+                .map(DenoiserVerdict::description)
+                .orElse("It would first train a DENOISER for at most " + counted(run.denoiserSteps(), "step")
+                        + " on its whole images at " + run.draftSize() + " x " + run.draftSize()
+                        + " pixels, holding out a fifth of its patients. If the denoiser passes the site's memorisation"
+                        + " check, the site would answer at most " + SiteDenoiser.maxAnswers(run)
+                        + " draft batches with denoised images. From these the centre can generate images like the"
+                        + " site's for any of its masks, and may tell which patients were trained on."
+                        + " --withhold-denoiser leaves this stage out.");
     }
 
     private static String body(SiteProperties properties, SiteImages images) {

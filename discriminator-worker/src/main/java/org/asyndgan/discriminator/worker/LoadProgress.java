@@ -1,6 +1,8 @@
 package org.asyndgan.discriminator.worker;
 
 import java.time.Duration;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.Scan;
@@ -34,6 +36,7 @@ final class LoadProgress implements InspectedSite.Listener {
 
     private final RunSettings run;
     private final int total;
+    private final boolean hasDenoiser;
     private final MemoryEstimate fixedMemory;
     private SiteImages.CaseSize smallest = new SiteImages.CaseSize("", Integer.MAX_VALUE);
     private long loggedAt = System.nanoTime();
@@ -42,11 +45,13 @@ final class LoadProgress implements InspectedSite.Listener {
     private int prepared;
 
     /** Fails with ADG-610 if the largest picture cannot be read beside the {@code heldBytes} of another run. */
-    LoadProgress(RunSettings run, SiteFolder folder, long heldBytes) {
+    LoadProgress(RunSettings run, SiteFolder folder, long heldBytes, boolean allowsDenoiser) {
         this.run = run;
         this.total = folder.cases().size();
+        this.hasDenoiser = allowsDenoiser && run.denoiserSteps() > 0;
         this.fixedMemory = run.discriminatorNetwork()
                 .memory(run.batchSize(), run.patchSize(), run.patchSize())
+                .plus(hasDenoiser ? DenoiserPlan.memory(run) : new MemoryEstimate(0, 0))
                 .plusImages(CaseMemory.of(folder, run.dataset()).reading() + heldBytes);
         fixedMemory.require();
         LOG.info("Checking the site's files run={} cases={}", run.name(), total);
@@ -92,7 +97,8 @@ final class LoadProgress implements InspectedSite.Listener {
 
     long heapBytes() {
         long sketch = SKETCH_BYTES * run.image().size() * run.image().size() / run.patchSize() / run.patchSize();
-        return masks * (MASK_BYTES + (VIEW_BYTES + sketch) * run.channels());
+        long drafts = masks * (VIEW_BYTES + SKETCH_BYTES) * run.channels() + SharedMasks.draftBytes(run, masks);
+        return masks * (MASK_BYTES + (VIEW_BYTES + sketch) * run.channels()) + (hasDenoiser ? drafts : 0);
     }
 
     SiteImages.CaseSize smallest() {

@@ -16,16 +16,24 @@ final class SentCounts {
     private final int masks;
     private final int statistics;
     private final LongSupplier answers;
+    private final LongSupplier draftAnswers;
     private final Map<String, String> atStart;
     private Map<String, String> recorded;
 
-    SentCounts(SiteDecisions decisions, RunSettings run, int masks, int statistics, LongSupplier answers) {
+    SentCounts(
+            SiteDecisions decisions,
+            RunSettings run,
+            int masks,
+            int statistics,
+            LongSupplier answers,
+            LongSupplier draftAnswers) {
         this.decisions = decisions;
         this.run = run;
         this.sha256 = SiteDecisions.sha256(run);
         this.masks = masks;
         this.statistics = statistics;
         this.answers = answers;
+        this.draftAnswers = draftAnswers;
         this.atStart = decisions.log().history().sent(sha256);
         this.recorded = atStart;
     }
@@ -39,6 +47,8 @@ final class SentCounts {
                 Integer.toString(Math.max(statistics, Integer.parseInt(atStart.getOrDefault("statistics", "0")))),
                 "answers",
                 Long.toString(answers.getAsLong()),
+                "draftAnswers",
+                Long.toString(draftAnswers.getAsLong()),
                 "events",
                 Long.toString(Long.parseLong(atStart.getOrDefault("events", "0")) + events));
         if (!totals.equals(recorded)) {

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -106,7 +108,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         channels.requireAccepted(properties.accepted());
         boolean skipsBody = run.image().body() && !properties.sharesBody();
         DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
-        var progress = new LoadProgress(run, folder, heldBytes);
+        var progress = new LoadProgress(
+                run, folder, heldBytes, properties.denoiserExclusion().isEmpty());
         InspectedSite read =
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
         SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
@@ -178,6 +181,12 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             masks = masks.withoutSliceOrder();
         }
         return properties.sharesStatistics() ? masks.withStatistics(run) : masks;
+    }
+
+    /** Returns how the site would train its denoiser on these masks. */
+    DenoiserPlan denoiserPlan(SiteProperties properties, SharedMasks masks, byte[] secret) {
+        DenoiserPlan plan = LocalSite.denoiserPlan(run, masks, secret);
+        return properties.denoiserExclusion().map(plan::excluded).orElse(plan);
     }
 
     /** The patient id of each training image; empty if any is missing. */

@@ -42,6 +42,10 @@ final class SitePolicy {
             "image.size=32..512",
             "image.patch=32..256",
             "image.views=1..32",
+            // These bound the time and memory of the site's own training. Its guard holds for any values.
+            "draft.size=32..128",
+            "draft.steps=0..20000",
+            "draft.siteSteps=0..20000",
             "generator.realMasks=false");
 
     /** Overrides for a site with differential privacy, whose guarantee does not depend on the network. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.SiteId;
@@ -40,6 +41,9 @@ public record SiteProperties(
         @Flag("Does not tell which slices form a volume. Synthetic volumes then take their shapes from other sites.")
                 @Bindable(defaultValue = "false")
                 boolean withholdSliceOrder,
+        @Flag("Trains no denoiser and answers no draft batches. The site takes part with its discriminator alone.")
+                @Bindable(defaultValue = "false")
+                boolean withholdDenoiser,
         @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
                 boolean sendRealScores,
         @Flag("What the site does if a synthetic image copies a real one. The check is off under differential privacy.")
@@ -106,6 +110,14 @@ public record SiteProperties(
     /** Whether class statistics may leave the site. Epsilon would not cover them either. */
     boolean sharesStatistics() {
         return !withholdStatistics && privacyEpsilon == null;
+    }
+
+    /** Why the site's settings rule out a denoiser, if they do. */
+    Optional<DenoiserVerdict> denoiserExclusion() {
+        if (privacyEpsilon != null) {
+            return Optional.of(DenoiserVerdict.DIFFERENTIAL_PRIVACY);
+        }
+        return withholdDenoiser ? Optional.of(DenoiserVerdict.DECLINED) : Optional.empty();
     }
 
     /** The copy check status that the site reports when it joins. */

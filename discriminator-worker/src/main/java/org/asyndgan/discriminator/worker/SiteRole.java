@@ -164,6 +164,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                     DryRun.disclosure(
                             properties,
                             images,
+                            images.denoiserPlan(properties, masks, secret),
                             masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), privacy)),
                     terms,
                     prepared.examples());
@@ -287,7 +288,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         run,
                         site.masks().count(),
                         site.masks().statistics().numbers(),
-                        sent::count)::record,
+                        sent::count,
+                        sent::drafts)::record,
                 alarm -> view.refusedRun(
                         run.name(),
                         SiteTelemetry.explain(
@@ -298,12 +300,13 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         "differential privacy",
                         account.map(own -> own.training().identity()).orElse("off"));
         DenoiserTraining training = context.own(DenoiserTraining.open(
-                site.denoiserPlan(),
+                images.denoiserPlan(properties, site.masks(), secret),
                 snapshots(folder.resolve("denoiser"), identity, telemetry.ofTraining()),
                 /* mayTrain= */ sent.count() == 0));
         Supplier<RunTask> join = () -> {
             training.requireFingerprint(sent::allowsDenoiser);
             site.denoiser().load(training);
+            runs.recordDenoiser(training.description());
             telemetry.trained(training);
             SiteLoop loop = new SiteLoop(
                     site.discriminator(),

@@ -387,6 +387,14 @@ final class SiteRuns implements RunSelector {
         announce(runs.get(active.orElseThrow().run()), progress);
     }
 
+    /** Records the verdict on the active run's denoiser, unless a reconnection merely repeats it. */
+    void recordDenoiser(String verdict) {
+        RunSettings run = active.orElseThrow().run();
+        if (!log.history().denoiser(SiteDecisions.sha256(run)).equals(verdict)) {
+            log.tryAppend(entry(run, AuditEvent.DENOISER, verdict));
+        }
+    }
+
     /** Called before the active run's loop sends data. Throws {@link ConsentEndedException} if a decision forbids it. */
     void sending() {
         long entries = log.size();

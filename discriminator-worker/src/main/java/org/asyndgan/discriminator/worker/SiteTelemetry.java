@@ -117,6 +117,7 @@ final class SiteTelemetry implements SiteObserver {
                 .local("loss", training.loss())
                 .emit();
         view.state("training its denoiser");
+        view.denoiser(training);
     }
 
     /** Called with the finished training whenever the site is about to join. */
@@ -125,6 +126,7 @@ final class SiteTelemetry implements SiteObserver {
                 .with("used", training.passed().isPresent() ? 1 : 0)
                 .local("verdict", training.description())
                 .emit();
+        view.denoiser(training);
     }
 
     /** Returns an observer for the snapshots of the denoiser's training, during which the site sends no masks or answers. */
@@ -167,6 +169,7 @@ final class SiteTelemetry implements SiteObserver {
                     .step(batch.generatedBy().step())
                     .local("batch", batch.id())
                     .emit();
+            view.denoised(batch);
             return;
         }
         SiteReport report = gradient.report();

@@ -15,6 +15,7 @@ let table;
 let shownRun;
 let shownBatch;
 let shownGallery = '';
+let shownReconstructions = '';
 let clockSkew = 0;
 let isLost = false;
 let hasLeft = false;
@@ -53,7 +54,7 @@ async function refresh() {
 }
 
 function stateOfSite() {
-  if (site.state === 'taking part') return site.state;
+  if (site.state === 'taking part' || site.state === 'training its denoiser') return site.state;
   if (worker.pause) return 'paused';
   return audit.runs.some((run) => run.state === 'awaiting approval') ? 'awaiting approval' : site.state;
 }
@@ -79,6 +80,7 @@ function show() {
   showAudit(audit, decide);
   if (!find('hold').checked) showBatch();
   showGallery();
+  showDenoiser();
   showSeries();
   showDiscriminator();
   showWire();
@@ -88,7 +90,7 @@ function show() {
 
 function showState() {
   const badge = find('badge');
-  const tone = { 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
+  const tone = { 'training its denoiser': 'good', 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
   const text = isLost ? (hasLeft ? 'left; the worker has exited' : 'no response from the worker') : site.state;
   if (badge.textContent !== text) badge.textContent = text;
   badge.className = `badge ${isLost ? 'bad' : tone}`;
@@ -157,19 +159,31 @@ function decide(decision, review) {
   confirm(question, () => post(`/api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
 
-function figure(batch, row) {
-  const facts = site.facts;
-  const tile = sized(find('zoom').value, facts, find('main'), Math.max(5, facts.tiles + 1), 860);
-  const source = (kind) => `/api/images/${batch.number}/${row}/${kind}.png?run=${facts.run}`;
+function batchFigure(batch, row) {
+  const source = (kind) => `/api/images/${batch.number}/${row}/${kind}.png?run=${site.facts.run}`;
   const bright = find('brightness').value;
-  const views = element('div', undefined, 'views');
-  const parts = [
+  return figure(`Generated at step ${number(batch.step)}`, [
     ['mask', [picture(source('mask'), 'Mask')]],
     ['synthetic', [picture(source('synthetic'), 'Synthetic image', bright)]],
     ['overlay', [picture(source('synthetic'), 'Synthetic image with its mask', bright), overlay(source('overlay'), find('opacity').value)]],
     ['yours, same mask', [picture(source('real'), 'Real image of the same mask', bright)]],
     ['yours, most similar', [picture(source('nearest'), 'Most similar real image', bright)]],
-  ];
+  ]);
+}
+
+function reconstructionFigure(correlation, rank) {
+  const source = (kind) => `/api/reconstructions/${rank}/${kind}.png?run=${site.facts.run}`;
+  return figure(`Correlation ${correlation.toFixed(2)}, beyond what the mask explains`, [
+    ['mask', [picture(source('mask'), 'Mask')]],
+    ['reconstruction', [picture(source('reconstruction'), 'Reconstruction from the mask')]],
+    ['yours', [picture(source('real'), 'Real image of the same mask')]],
+  ]);
+}
+
+function figure(caption, parts) {
+  const facts = site.facts;
+  const tile = sized(find('zoom').value, facts, find('main'), Math.max(5, facts.tiles + 1), 860);
+  const views = element('div', undefined, 'views');
   for (const [name, children] of parts) {
     const size = name === 'mask' ? tile : [tile[0] * facts.tiles, tile[1]];
     const part = element('div');
@@ -178,7 +192,7 @@ function figure(batch, row) {
     views.append(part);
   }
   const made = element('figure', undefined, 'probe');
-  made.append(views, element('figcaption', `Generated at step ${number(batch.step)}`));
+  made.append(views, element('figcaption', caption));
   return made;
 }
 
@@ -190,14 +204,29 @@ function showBatch(isForced) {
   if (!isForced && shownBatch?.number === batch.number) return;
   shownBatch = batch;
   find('batch-step').textContent = `Step ${number(batch.step)}, answer ${number(batch.number)}`;
-  find('batch').replaceChildren(...batch.rows.slice(0, 8).map((row) => figure(batch, row)));
+  find('batch').replaceChildren(...batch.rows.slice(0, 8).map((row) => batchFigure(batch, row)));
 }
 
 function showGallery(isForced) {
   const key = site.gallery.map((one) => one.number).join();
   if (!site.facts || (!isForced && key === shownGallery)) return;
   shownGallery = key;
-  find('gallery').replaceChildren(...site.gallery.flatMap((one) => one.rows.map((row) => figure(one, row))));
+  find('gallery').replaceChildren(...site.gallery.flatMap((one) => one.rows.map((row) => batchFigure(one, row))));
+}
+
+function showDenoiser() {
+  const denoiser = site.denoiser;
+  find('denoiser').hidden = !denoiser;
+  if (!denoiser) return;
+  const progress = `step ${number(denoiser.steps)} of at most ${number(denoiser.maxSteps)}`;
+  find('denoiser-text').textContent = denoiser.verdict
+    ?? (denoiser.isChecking ? `The training has ended at ${progress}. The site is checking for memorisation.` : `The site is training on its own images: ${progress}.`);
+  Object.assign(find('denoiser-progress'), { hidden: Boolean(denoiser.verdict), max: denoiser.maxSteps, value: denoiser.steps });
+  find('reconstructions-note').hidden = denoiser.correlations.length === 0;
+  const key = [site.facts.run, ...denoiser.correlations].join();
+  if (key === shownReconstructions) return;
+  shownReconstructions = key;
+  find('reconstructions').replaceChildren(...denoiser.correlations.map(reconstructionFigure));
 }
 
 function wanted() {
@@ -248,7 +277,8 @@ function showWire() {
   const rows = [
     ['Received: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'generated from your masks'],
     ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
-    ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one per batch'],
+    ['Outgoing: denoised batches', number(site.draftBatches), 'answers of the denoiser, for the draft; see --withhold-denoiser'],
+    ['Outgoing: gradients', number(site.batches - site.draftBatches), 'how each synthetic image should change, one per batch'],
     ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids and, for volumes, their order unless --withhold-slice-order is set'],
     ['Outgoing: class statistics', number(facts.statistics), 'numbers for the mean and spread of intensities; see --withhold-statistics'],
     ['Outgoing: losses on real images', scores, 'with their scores and compute times; set by --send-real-scores'],

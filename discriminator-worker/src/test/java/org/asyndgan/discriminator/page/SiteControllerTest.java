@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -10,12 +11,17 @@ import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.HttpClientResponseException;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
 
 @MicronautTest(environments = "site")
@@ -42,6 +48,29 @@ class SiteControllerTest {
         assertThat(status.header("Cache-Control")).isEqualTo("no-store");
         assertThat(status.getBody(String.class).orElseThrow()).contains("\"facts\":null", "\"gallery\":[]");
         assertThat(send(HttpRequest.GET("/api/images/1/0/real.png")).code()).isEqualTo(404);
+    }
+
+    @Test
+    void showsTheDenoisersVerdictAndReconstructionsUntilTheImagesAreReleased() {
+        DenoiserPlan plan = SmallSite.plan(SmallSite.RUN, SmallSite.patients(10));
+        var shown = new SiteView();
+        var controller = new SiteController(shown, decisions, token, new WorkerHealth(), new SimpleMeterRegistry());
+        shown.opened(plan.run(), plan.masks(), 1, false, "");
+        shown.denoiser(DenoiserTraining.completed(plan));
+        shown.denoised(SmallSite.draft(plan.run(), plan.masks(), 0));
+
+        SiteView.Summary summary = controller.site().site();
+        assertThat(summary.denoiser().verdict()).contains("has passed");
+        assertThat(summary.denoiser().correlations()).hasSize(4).isSortedAccordingTo(Collections.reverseOrder());
+        assertThat(summary.draftBatches()).isEqualTo(1);
+        assertThat(summary.gallery()).isEmpty();
+        assertThat(controller.reconstruction(3, "real").orElseThrow())
+                .isNotEqualTo(controller.reconstruction(3, "reconstruction").orElseThrow());
+        assertThat(controller.reconstruction(4, "real")).isEmpty();
+
+        shown.releaseImages();
+
+        assertThat(controller.reconstruction(3, "real")).isEmpty();
     }
 
     @Test

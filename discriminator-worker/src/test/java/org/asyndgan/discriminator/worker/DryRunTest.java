@@ -24,6 +24,9 @@ class DryRunTest {
 
     private static final Path SAMPLES = Path.of("../samples/nuclei/fluorescence-a");
 
+    private static final Map<String, Object> SHORT_DRAFT =
+            Map.of("draft.size", 32, "draft.width", 4, "draft.siteSteps", 3);
+
     @TempDir
     Path folder;
 
@@ -66,6 +69,32 @@ class DryRunTest {
 
         assertThat(run(Map.of("asyndgan.site.data", data, "asyndgan.site.accept", "all")))
                 .contains("0 of 2 classes", "The policy counts 2 patients");
+    }
+
+    @Test
+    void trainsTheDenoiserAndShowsItsClosestReconstructions() throws IOException {
+        assertThat(run(Map.of()))
+                .contains("train a DENOISER for at most 3 steps", "at most 3396 draft batches", "--withhold-denoiser")
+                .contains("The site uses its denoiser", "held-out ones", "REAL IMAGES");
+        assertThat(files("leaves/never-sent")).hasSize(4);
+        assertThat(ImageIO.read(folder.resolve("leaves/never-sent/reconstruction-1.png")
+                                .toFile())
+                        .getWidth())
+                .isEqualTo(2 * 32);
+    }
+
+    @Test
+    void trainsNoDenoiserIfItIsWithheld() {
+        assertThat(run(Map.of("asyndgan.site.withhold-denoiser", true)))
+                .contains("no denoiser, because the site declines it")
+                .doesNotContain("DENOISER");
+        assertThat(folder.resolve("leaves/never-sent")).doesNotExist();
+    }
+
+    @Test
+    void trainsNoDenoiserForARunOutsideThePolicy() {
+        assertThat(run(Map.of(), Map.of("draft.siteSteps", 20_001))).contains("would decline", "draft.siteSteps");
+        assertThat(folder.resolve("leaves/never-sent")).doesNotExist();
     }
 
     @Test
@@ -173,7 +202,10 @@ class DryRunTest {
                 folder.resolve("state").toString()));
         settings.putAll(more);
         return DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings, Map.of(), run -> run.with(runFlags)), folder.resolve("leaves"));
+                new WorkerArguments(
+                        settings, Map.of(), run -> run.with(SHORT_DRAFT).with(runFlags)),
+                folder.resolve("leaves"),
+                (steps, maxSteps) -> {});
     }
 
     private List<String> files(String under) throws IOException {

@@ -112,6 +112,7 @@ class LedgerAccountTest {
                 false,
                 false,
                 false,
+                false,
                 CopyCheck.Mode.PAUSE,
                 epsilon,
                 1e-5,

@@ -23,6 +23,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.protocol.RunSettings;
@@ -104,8 +105,10 @@ class SiteImagesTest {
 
     @Test
     void countsAVolumeBeforeItIsResampled() throws IOException {
-        long network =
-                RUN.discriminatorNetwork().memory(RUN.batchSize(), 32, 32).heapBytes();
+        long network = RUN.discriminatorNetwork()
+                .memory(RUN.batchSize(), 32, 32)
+                .plus(DenoiserPlan.memory(RUN))
+                .heapBytes();
         long held = Runtime.getRuntime().maxMemory() - network - 500_000;
         RunSettings fine = RUN.with("image.spacing", 0.125);
 
@@ -205,6 +208,7 @@ class SiteImagesTest {
                 false,
                 false,
                 false,
+                false,
                 CopyCheck.Mode.PAUSE,
                 null,
                 1e-5,
@@ -224,7 +228,9 @@ class SiteImagesTest {
         settings.put("asyndgan.site.accept", "all");
         settings.put("asyndgan.state", folder.resolve("state").toString());
         return DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings, Map.of(), defaults -> run.with("steps", 10)), folder.resolve("leaves"));
+                new WorkerArguments(settings, Map.of(), defaults -> run.with("steps", 10)),
+                folder.resolve("leaves"),
+                (steps, maxSteps) -> {});
     }
 
     private Set<Integer> sharedClasses() throws IOException {

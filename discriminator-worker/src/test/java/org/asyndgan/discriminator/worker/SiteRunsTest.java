@@ -242,11 +242,12 @@ class SiteRunsTest implements SiteRuns.Site {
 
     @Test
     void countsWhatWasSentAcrossRestarts() {
-        new SentCounts(person(), OLD, 8, 10, () -> 5).record(2);
-        new SentCounts(person(), OLD, 8, 0, () -> 8).record(1);
+        new SentCounts(person(), OLD, 8, 10, () -> 5, () -> 0).record(2);
+        new SentCounts(person(), OLD, 8, 0, () -> 8, () -> 6).record(1);
 
         assertThat(person().log().history().sent(SiteDecisions.sha256(OLD)))
-                .isEqualTo(Map.of("masks", "8", "statistics", "10", "answers", "8", "events", "3"));
+                .isEqualTo(
+                        Map.of("masks", "8", "statistics", "10", "answers", "8", "draftAnswers", "6", "events", "3"));
     }
 
     @Test
@@ -400,7 +401,7 @@ class SiteRunsTest implements SiteRuns.Site {
     @Test
     void aDecisionOutlastsTheEntriesThatAreKeptInMemory() {
         joined(OLD);
-        var counts = new SentCounts(person(), OLD, 8, 10, () -> 0);
+        var counts = new SentCounts(person(), OLD, 8, 10, () -> 0, () -> 0);
         LongStream.range(0, 1100).forEach(counts::record);
 
         assertThat(person().log().entries()).hasSize(1000);

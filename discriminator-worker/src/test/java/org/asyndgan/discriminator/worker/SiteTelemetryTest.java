@@ -73,6 +73,7 @@ class SiteTelemetryTest {
                         false,
                         false,
                         false,
+                        false,
                         sends,
                         CopyCheck.Mode.PAUSE,
                         null,

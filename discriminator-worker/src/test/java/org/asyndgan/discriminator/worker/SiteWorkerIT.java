@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
@@ -27,6 +29,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
 import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
@@ -38,6 +43,7 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.kafka.codec.PositionedAnswer;
 import org.asyndgan.kafka.codec.SchemaRegistry;
 import org.asyndgan.kafka.codec.Topic;
@@ -51,6 +57,7 @@ import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -68,6 +75,8 @@ import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.StateFolder;
 import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.Worker;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -177,6 +186,78 @@ class SiteWorkerIT {
         assertThat(changed.stop())
                 .as("a run that it cannot go on with does not end it")
                 .isZero();
+    }
+
+    @Test
+    void resumesItsDenoiserAfterAStopAndAKillAndEndsWithTheSameWeights() throws IOException {
+        Path data = folder.resolve("data");
+        Files.writeString(
+                data.resolve("manifest.csv"),
+                files(data.resolve("images")).stream()
+                        .map(file -> file.getFileName() + ",train\n")
+                        .collect(Collectors.joining("", "file,split\n", "")));
+        RunSettings run = open(RUN.with(Map.of("draft.width", 8, "draft.steps", 5, "draft.siteSteps", 200)));
+        Path snapshots = folder.resolve("state/run/site-mercy/denoiser");
+
+        trainUntil(run, 20).stop();
+        List<Path> beforeKill = files(snapshots);
+        trainUntil(run, 40).stop();
+        // A killed worker would not have saved its state.
+        for (Path file : files(snapshots)) {
+            if (!beforeKill.contains(file)) {
+                Files.delete(file);
+            }
+        }
+        int manifests = manifests(run).size();
+        Started site = start(Map.of());
+        site.until(() -> presences(run).contains(ParticipationState.JOINED));
+        site.stop();
+
+        assertThat(manifests(run).get(manifests).participation().reason()).matches("step [1-9]\\d+ of at most 200");
+        SiteDataset real = SiteDataset.load(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset());
+        byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
+        try (LocalSite undisturbed = LocalSite.of(run, real, secret, Optional.empty())) {
+            DenoiserTraining training = undisturbed.trainDenoiser();
+            assertThat(SnapshotFolder.latestIn(snapshots, warning -> {})
+                            .orElseThrow()
+                            .read(Object.class)
+                            .tensor(Snapshot.WEIGHTS))
+                    .isEqualTo(training.passed().orElseThrow().weights().toArray());
+
+            // The next worker joins at once, and answers from those weights.
+            int joined = manifests(run).size();
+            SyntheticBatch batch = SmallSite.draft(run, undisturbed.masks(), 4);
+            send(run, List.of(batch));
+            start(Map.of()).until(() -> answers(run).size() == 1);
+
+            assertThat(presences(run).stream().skip(joined)).containsExactly(ParticipationState.JOINED);
+            var expected =
+                    (SiteGradient) undisturbed.denoiser().answer(batch.withImages(EightBit.rounded(batch.images())));
+            assertThat(((SiteGradient) answers(run).get(0).answer()).gradient())
+                    .isEqualTo(EightBitGradient.rounded(expected).gradient());
+            assertThat(person().log().entries())
+                    .filteredOn(entry -> entry.type() == AuditEvent.DENOISER)
+                    .extracting(AuditEntry::text)
+                    .containsExactly(training.description());
+        }
+    }
+
+    /** Starts a worker, and waits until it reports that its denoiser has reached a step. */
+    private Started trainUntil(RunSettings run, int step) {
+        int before = manifests(run).size();
+        Started site = start(Map.of());
+        site.until(() -> manifests(run).stream()
+                .skip(before)
+                .map(SiteManifest::participation)
+                .anyMatch(state -> state.is(ParticipationState.TRAINING)
+                        && Integer.parseInt(state.reason().split(" ", -1)[1]) >= step));
+        return site;
+    }
+
+    private static List<Path> files(Path in) throws IOException {
+        try (Stream<Path> all = Files.list(in)) {
+            return all.sorted().toList();
+        }
     }
 
     @Test
@@ -491,7 +572,9 @@ class SiteWorkerIT {
     @Test
     void aDryRunShowsWhatTheSiteThenPublishes() throws Exception {
         String summary = DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN), folder.resolve("leaves"));
+                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN),
+                folder.resolve("leaves"),
+                (steps, maxSteps) -> {});
         Topics topics = link.topics(open(RUN));
         // The event is the last record that a joining site writes.
         start(privacy()).until(() -> !read(topics.events(MERCY)).isEmpty());
@@ -608,13 +691,19 @@ class SiteWorkerIT {
     private void sendBatches(RunSettings run, int from, int to, FloatTensor images) {
         List<MaskUse> uses =
                 List.of(new MaskUse(read(link.topics(run).masks(MERCY)).get(0).id(), 0));
+        send(
+                run,
+                IntStream.range(from, to)
+                        .mapToObj(
+                                n -> new SyntheticBatch(new BatchId(MERCY, n), GeneratorVersion.INITIAL, uses, images))
+                        .toList());
+    }
+
+    private void send(RunSettings run, List<SyntheticBatch> batches) {
         try (GeneratorLink generator = new GeneratorLink(link, run, List.of(MERCY))) {
             generator.commit(
                     new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), List.of(), List.of(), Map.of(), 0),
-                    IntStream.range(from, to)
-                            .mapToObj(n ->
-                                    new SyntheticBatch(new BatchId(MERCY, n), GeneratorVersion.INITIAL, uses, images))
-                            .toList());
+                    batches);
         }
     }
 

@@ -2,6 +2,7 @@ package org.asyndgan.cli;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.discriminator.worker.PolicyProperties;
 import org.asyndgan.discriminator.worker.SiteProperties;
@@ -59,7 +60,12 @@ public final class SiteCommand implements Callable<Integer> {
         if (dryRun == null) {
             return DiscriminatorWorker.run(arguments);
         }
-        spec.commandLine().getOut().println(DiscriminatorWorker.dryRun(arguments, dryRun));
+        String summary;
+        try (Screen screen = Screen.open()) {
+            summary = DiscriminatorWorker.dryRun(
+                    arguments, dryRun, (steps, maxSteps) -> screen.progress("denoiser steps", steps, maxSteps, ""));
+        }
+        spec.commandLine().getOut().println(summary);
         return 0;
     }
 }

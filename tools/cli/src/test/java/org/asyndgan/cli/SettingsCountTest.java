@@ -37,10 +37,10 @@ class SettingsCountTest {
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave29AndTheirProcesses11() {
+    void partiesHave30AndTheirProcesses11() {
         Set<String> names = properties().map(RecordComponent::getName).collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 11);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(30 + 11);
     }
 
     static Stream<RecordComponent> properties() {

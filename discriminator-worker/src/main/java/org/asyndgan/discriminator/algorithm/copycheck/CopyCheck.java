@@ -256,7 +256,8 @@ public final class CopyCheck {
                     judge(match, use.mask(), channel).ifPresent(raised::add);
                 }
             }
-            if (++images % masks.count() == 0) {
+            // Draft batches must not let the centre clear the counts.
+            if (!batch.isDraft() && ++images % masks.count() == 0) {
                 resemblances.replaceAll((id, count) -> count / 2);
                 resemblances.values().removeIf(count -> count == 0);
             }
@@ -484,7 +485,7 @@ public final class CopyCheck {
     /**
      * The results of a check so far.
      *
-     * @param images synthetic images checked
+     * @param images synthetic images checked, without those of draft batches
      * @param alarms batches that raised an alarm
      * @param closest highest correlation of a synthetic image with a real one, in [0, 1]
      * @param threshold correlation at or above which an image counts as a copy of the closest view; others may differ

@@ -17,7 +17,7 @@ import org.asyndgan.protocol.RunSettings;
 /** The real samples that a denoiser trains on, at the draft's size, and what one pass over them measures. Immutable. */
 final class DenoiserData {
 
-    private static final int BATCH_SIZE = 8;
+    static final int BATCH_SIZE = 8;
 
     /** The outside of the body counts as constant if this fraction of it is black, away from the outline. */
     private static final double MIN_BLACK = 0.98;

@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 import java.util.Optional;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
@@ -25,6 +26,9 @@ public record DenoiserPlan(
 
     /** A site's denoiser is never wider, whatever the run asks for: the guard needs a network that memorises slowly. */
     public static final int MAX_WIDTH = 64;
+
+    /** Muon's momentum, the average, a snapshot of five vectors, and the checkpoints of up to 25,600 steps. */
+    private static final int SPARE_VECTORS = 2 + 5 + 9;
 
     /** Returns the plan with another guard, for experiments. */
     public DenoiserPlan with(DenoiserGuard other) {
@@ -52,6 +56,17 @@ public record DenoiserPlan(
     }
 
     public Denoiser architecture() {
+        return architectureOf(run);
+    }
+
+    /** Estimates the memory of a training: two networks, the optimiser's vectors, the checkpoints and a snapshot. */
+    public static MemoryEstimate memory(RunSettings run) {
+        Denoiser architecture = architectureOf(run);
+        MemoryEstimate network = architecture.memory(DenoiserData.BATCH_SIZE, run.draftSize(), run.draftSize());
+        return network.plus(network).plus(architecture.memoryOfVersions(SPARE_VECTORS));
+    }
+
+    private static Denoiser architectureOf(RunSettings run) {
         return new Denoiser(
                 run.channels(),
                 run.classes(),

@@ -15,7 +15,7 @@ import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
  *
  * <p>It advances in small steps, so that the caller can stop between them. After a restart it resumes from its latest
  * snapshot and ends with the same weights. The result is saved before it can be used, and is never trained again. See
- * {@link GuardedTrainer} for the rules. Not thread-safe.
+ * {@code GuardedTrainer} for the rules. Not thread-safe.
  */
 public final class DenoiserTraining implements AutoCloseable {
 

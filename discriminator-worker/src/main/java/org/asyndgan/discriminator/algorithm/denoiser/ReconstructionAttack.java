@@ -74,6 +74,16 @@ public final class ReconstructionAttack {
             return product == 0 ? 0 : product / (expected.norm() * actual.norm());
         }
 
+        /** Returns the real image on the left and the reconstruction on the right, [C, N, 2N]. */
+        public FloatTensor sideBySide() {
+            int side = image.dim(2);
+            return FloatTensor.generate(
+                    i -> (i / side % 2 == 0 ? real.image() : image).at(i / (2 * side) * side + i % side),
+                    image.dim(0),
+                    side,
+                    2 * side);
+        }
+
         private FloatTensor detail(FloatTensor of) {
             return real.unlabelled().blanked(of.plus(-1, real.withImage(of).classMeans()), 0);
         }

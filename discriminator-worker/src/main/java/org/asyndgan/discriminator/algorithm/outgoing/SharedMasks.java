@@ -349,6 +349,11 @@ public final class SharedMasks {
         return drafts.get(mask);
     }
 
+    /** Returns an upper bound of the heap that {@link #draftSample} uses to keep this many samples. */
+    public static long draftBytes(RunSettings run, long count) {
+        return Math.min(SampleCache.MAX_BYTES, count * (run.channels() + 2) * run.draftSize() * run.draftSize());
+    }
+
     private TrainingSample readDraftSample(String mask) {
         View view = views.get(mask);
         FloatTensor image = dataset.sample(view.caseIndex(), view.seed()).image();

@@ -13,11 +13,15 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
+import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
 import org.asyndgan.discriminator.fixture.MemoryAccount;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
@@ -25,6 +29,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,6 +129,41 @@ class MissingChannelTest {
             }
         }
         return gradients;
+    }
+
+    @Test
+    void theDenoiserIgnoresTheMissingChannelAndFixesABlackOutside() {
+        RunSettings run = RUN.with(Map.of("image.body", true, "draft.width", 4, "draft.siteSteps", 3));
+        try (LocalSite opened = open(run, false)) {
+            LocalSite site = opened.with(opened.denoiserPlan().with(new DenoiserGuard(2, true)));
+            assertThat(site.trainDenoiser().verdict()).isEqualTo(DenoiserVerdict.PASSED);
+            SyntheticBatch batch = SmallSite.draft(run, site.masks(), 0);
+            LabelMap mask =
+                    site.masks().draftSample(batch.masks().get(0).mask()).labels();
+
+            FloatTensor answer = ((SiteGradient) site.denoiser().answer(batch)).gradient();
+            SyntheticBatch other = batch.withImages(site.masks().blanked(batch.images(), 0.5f));
+
+            assertThat(((SiteGradient) site.denoiser().answer(other)).gradient())
+                    .isEqualTo(answer);
+            for (int i = 0; i < answer.size(); i++) {
+                if (i / PLANE % 3 == 1) {
+                    assertThat(answer.at(i)).isNaN();
+                } else if (mask.at(i % PLANE) == 0) {
+                    assertThat(answer.at(i)).isEqualTo(-1);
+                } else {
+                    assertThat(answer.at(i)).isBetween(-1f, 1f);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aSiteWithDifferentialPrivacyHasNoDenoiser() {
+        try (LocalSite site = open(RUN, true)) {
+            assertThat(site.trainDenoiser().verdict()).isEqualTo(DenoiserVerdict.DIFFERENTIAL_PRIVACY);
+            assertThat(site.denoiser().isLoaded()).isFalse();
+        }
     }
 
     private LocalSite open(RunSettings run, boolean isPrivate) {
