@@ -15,15 +15,17 @@ final class SentCounts {
     private final String sha256;
     private final int masks;
     private final LongSupplier answers;
+    private final LongSupplier draftAnswers;
     private final Map<String, String> atStart;
     private Map<String, String> recorded;
 
-    SentCounts(SiteDecisions decisions, RunSettings run, int masks, LongSupplier answers) {
+    SentCounts(SiteDecisions decisions, RunSettings run, int masks, LongSupplier answers, LongSupplier draftAnswers) {
         this.decisions = decisions;
         this.run = run;
         this.sha256 = SiteDecisions.sha256(run);
         this.masks = masks;
         this.answers = answers;
+        this.draftAnswers = draftAnswers;
         this.atStart = decisions.log().history().sent(sha256);
         this.recorded = atStart;
     }
@@ -35,6 +37,8 @@ final class SentCounts {
                 Integer.toString(masks),
                 "answers",
                 Long.toString(answers.getAsLong()),
+                "draftAnswers",
+                Long.toString(draftAnswers.getAsLong()),
                 "events",
                 Long.toString(Long.parseLong(atStart.getOrDefault("events", "0")) + events));
         if (!totals.equals(recorded)) {

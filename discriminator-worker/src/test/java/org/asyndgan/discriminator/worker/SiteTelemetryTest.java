@@ -72,6 +72,7 @@ class SiteTelemetryTest {
                         List.of(),
                         false,
                         false,
+                        false,
                         sends,
                         CopyCheck.Mode.PAUSE,
                         null,
