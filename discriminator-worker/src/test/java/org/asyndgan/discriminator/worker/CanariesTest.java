@@ -135,7 +135,7 @@ class CanariesTest {
                 new SiteId("mercy"),
                 SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), samples),
                 "secret".getBytes(StandardCharsets.UTF_8),
-                RunSettings.DEFAULT,
+                RunSettings.DEFAULT.with("image.size", SIDE),
                 new Seed(3));
     }
 

@@ -206,7 +206,11 @@ class ReferenceStepTest {
         SiteId id = new SiteId(folder.getFileName().toString());
         SiteDataset dataset = stretched(folder);
         var masks = new SharedMasks(
-                id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), RunSettings.DEFAULT, new Seed(3));
+                id,
+                dataset,
+                id.slug().getBytes(StandardCharsets.UTF_8),
+                RunSettings.DEFAULT.with("image.size", SIZE),
+                new Seed(3));
         Network d = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
         enlarge(d);
         List<TrainingSample> examples = new ArrayList<>();
