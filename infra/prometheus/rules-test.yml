@@ -4,6 +4,19 @@ evaluation_interval: 1m
 tests:
   - interval: 1m
     input_series:
+      - {series: 'asyndgan_generator_step', values: '0x60'}
+      - {series: 'asyndgan_generator_site_training{site="mercy"}', values: '1x30 0x30'}
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: RunNotBegun
+        exp_alerts: []
+      - eval_time: 50m
+        alertname: RunNotBegun
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "The run has not taken its first step; a site awaits approval or is silent.", action: "docs/deploy.md, No step is taken"}
+  - interval: 1m
+    input_series:
       - {series: 'asyndgan_generator_drops_total{site="slow",reason="stale",instance="g"}', values: '0+10x40'}
       - {series: 'asyndgan_generator_drops_total{site="some",reason="stale",instance="g"}', values: '0+1x40'}
       - {series: 'asyndgan_generator_folds_total{site="some",instance="g"}', values: '0+10x40'}

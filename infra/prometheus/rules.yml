@@ -16,7 +16,7 @@ groups:
           summary: "No step can be taken: too many sites have declined, paused, left or failed."
           action: "docs/troubleshooting.md, ADG-438 and ADG-309"
       - alert: RunNotBegun
-        expr: asyndgan_generator_step == 0
+        expr: asyndgan_generator_step == 0 unless on() asyndgan_generator_site_training == 1
         for: 10m
         labels: {severity: ticket}
         annotations:
@@ -38,6 +38,7 @@ groups:
       - alert: LossNotFinite
         expr: >
           (asyndgan_generator_adversarial_loss != asyndgan_generator_adversarial_loss)
+          or (asyndgan_generator_draft_loss != asyndgan_generator_draft_loss)
           or (asyndgan_site_discriminator_loss != asyndgan_site_discriminator_loss)
           or (asyndgan_segmenter_loss != asyndgan_segmenter_loss)
         labels: {severity: page}

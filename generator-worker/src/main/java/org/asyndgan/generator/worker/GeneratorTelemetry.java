@@ -22,6 +22,7 @@ import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.SiteChanged;
@@ -62,6 +63,15 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .gauge("asyndgan.generator.learning.rate", "learningRate")
             .timer("asyndgan.generator.step.duration", "millis")
             .health("step {step} of {steps}", "gradients");
+    private static final EventType DRAFTED = info("drafted")
+            .publishedWithoutText()
+            .logEvery(100)
+            .counter("asyndgan.generator.steps")
+            .gauge("asyndgan.generator.step", "step")
+            .gauge("asyndgan.generator.draft.loss", "loss")
+            .timer("asyndgan.generator.step.duration", "millis")
+            .health("step {step} of {steps}, in the draft", "the denoisers' answers");
+    private static final EventType NO_DRAFT = warn("noDraft").published();
     private static final EventType FOLDED = debug("folded")
             .counter("asyndgan.generator.folds", "site")
             .age("asyndgan.generator.site.silence", "site")
@@ -78,8 +88,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .gauge("asyndgan.generator.site.share.planned", "planned", "site")
             .gauge("asyndgan.generator.site.share.actual", "actual", "site");
     private static final EventType MEMBER = info("member").published().problem("{site}", "");
-    private static final EventType PARTICIPATION =
-            info("participation").published().problem("state of {site}", "{problem}");
+    private static final EventType PARTICIPATION = info("participation")
+            .published()
+            .gauge("asyndgan.generator.site.training", "training", "site")
+            .problem("state of {site}", "{problem}");
+    private static final EventType SITE_PROGRESS = debug("siteProgress").publishedWithoutText();
     private static final EventType STALLED = warn("stalled")
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
@@ -128,6 +141,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Bottleneck bottleneck = new Bottleneck();
     private Set<SiteId> awaited = Set.of();
     private String stall = "";
+    private boolean isFallbackReported;
     private long pollStartNanos;
     private long pollEndNanos;
 
@@ -168,7 +182,16 @@ final class GeneratorTelemetry implements GeneratorObserver {
     void beginPoll(GeneratorLoop loop) {
         pollStartNanos = System.nanoTime();
         loop.participations().forEach((site, participation) -> {
-            if (!participation.equals(participations.put(site, participation))) {
+            Participation before = participations.put(site, participation);
+            if (participation.equals(before)) {
+                return;
+            }
+            if (before != null && before.is(ParticipationState.TRAINING) && participation.is(before.state())) {
+                telemetry
+                        .event(SITE_PROGRESS)
+                        .data(new SiteChanged(site, participation))
+                        .emit();
+            } else {
                 reportParticipation(site, participation);
             }
         });
@@ -191,15 +214,17 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 ? "; the run cannot start until it decides. Ask the site to approve or decline run " + run.name()
                         + ", or restart the generator with --without " + site
                 : "";
+        boolean isTraining = participation.is(ParticipationState.TRAINING);
         telemetry
                 .event(PARTICIPATION)
                 .data(new SiteChanged(site, participation))
                 .with("site", site)
                 .with("state", participation.state().label())
                 .with("reason", participation.reason())
+                .with("training", isTraining ? 1 : 0)
                 .local(
                         "problem",
-                        participation.is(ParticipationState.JOINED)
+                        participation.is(ParticipationState.JOINED) || isTraining
                                 ? ""
                                 : "site " + site + " " + participation + advice)
                 .emit();
@@ -249,19 +274,61 @@ final class GeneratorTelemetry implements GeneratorObserver {
 
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
+        boolean isDraft = record.made().step() <= generator.state().draftSteps();
         if (!record.folds().isEmpty()) {
-            stepped(record, reports, generator);
+            pace.tick();
+            if (isDraft) {
+                drafted(record, generator);
+            } else {
+                stepped(record, reports, generator);
+            }
             reportPace(record, generator);
         }
+        reportFallback(generator);
         record.members().forEach(this::changed);
-        record.folds().forEach(fold -> folded(fold, reports.get(fold.batch().site())));
+        record.folds()
+                .forEach(fold -> folded(
+                        fold,
+                        isDraft
+                                ? Optional.empty()
+                                : Optional.of(reports.get(fold.batch().site()))));
         record.drops().forEach(this::dropped);
         record.batches().forEach(batch -> generatedAtNanos.put(batch, System.nanoTime()));
         reportSites(generator);
     }
 
+    /** Warns once per process if the run asks for a draft, but has begun without one. */
+    private void reportFallback(CentralGenerator generator) {
+        if (isFallbackReported || run.draftSteps() == 0 || generator.state().draftSteps() > 0) {
+            return;
+        }
+        isFallbackReported = true;
+        telemetry
+                .event(NO_DRAFT)
+                .with(
+                        "reason",
+                        "No site had a denoiser when the run began, so it trains the paper's generator instead"
+                                + " of a draft and a refiner. Each site's page says why it has none.")
+                .emit();
+    }
+
+    private void drafted(FoldRecord record, CentralGenerator generator) {
+        Map<SiteId, Integer> folds = new TreeMap<>();
+        record.folds().forEach(fold -> folds.merge(fold.batch().site(), 1, Integer::sum));
+        var data = new Drafted(pace.perSecond(), generator.draftLoss(), folds);
+        telemetry
+                .event(DRAFTED)
+                .step(record.made().step())
+                .data(data)
+                .with("steps", run.steps())
+                .with("draftSteps", run.draftSteps())
+                .with("stepsPerSecond", data.stepsPerSecond())
+                .with("millis", millisSince(pollStartNanos))
+                .with("loss", data.loss())
+                .emit();
+    }
+
     private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
-        pace.tick();
         Map<SiteId, SiteStep> sites = new TreeMap<>();
         record.folds().stream()
                 .collect(Collectors.groupingBy(fold -> fold.batch().site()))
@@ -301,7 +368,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private void reportPace(FoldRecord record, CentralGenerator generator) {
         Optional<SiteId> before = bottleneck.limiting();
         Set<SiteId> joined = new HashSet<>(generator.members().keySet());
-        joined.removeIf(site -> generator.members().get(site).status() != FoldRecord.Status.JOINED);
+        joined.removeIf(site -> generator.members().get(site).status() != FoldRecord.Status.JOINED
+                || !generator.state().isNeeded(site));
         Map<SiteId, Double> slowdowns = bottleneck.stepped(record.folds().size(), joined);
         if (slowdowns.isEmpty()) {
             return;
@@ -332,7 +400,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 Locale.ROOT,
                 "Site %1$s limits the run, which would be up to %2$.1f times as fast if the site kept up with the others."
                         + " Give it more cores or a GPU, or, in a federation, restart the generator with --without %1$s,"
-                        + " which keeps its style by distillation. If its network is slow, use %3$s in the next run.",
+                        + " which continues with the others. If its network is slow, use %3$s in the next run.",
                 site,
                 slowdown,
                 run.mode() == FoldMode.SYNC ? "--mode async" : "a higher --max-staleness");
@@ -347,19 +415,20 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .emit();
     }
 
-    private void folded(FoldRecord.Fold fold, SiteReport report) {
+    /** The answer to a draft batch has no report, and neither its staleness nor its norm means anything. */
+    private void folded(FoldRecord.Fold fold, Optional<SiteReport> report) {
         Long generatedAt = generatedAtNanos.remove(fold.batch());
-        telemetry
+        Telemetry.Event event = telemetry
                 .event(FOLDED)
                 .with("site", fold.batch().site())
-                .with("staleness", fold.staleness())
-                .with("norm", fold.norm())
-                .with("adversarialLoss", report.adversarialLoss())
-                .with("discriminatorLoss", report.discriminatorLoss())
                 .with(
                         "millis",
-                        generatedAt == null ? OptionalDouble.empty() : OptionalDouble.of(millisSince(generatedAt)))
-                .emit();
+                        generatedAt == null ? OptionalDouble.empty() : OptionalDouble.of(millisSince(generatedAt)));
+        report.ifPresent(own -> event.with("staleness", fold.staleness())
+                .with("norm", fold.norm())
+                .with("adversarialLoss", own.adversarialLoss())
+                .with("discriminatorLoss", own.discriminatorLoss()));
+        event.emit();
     }
 
     private void dropped(FoldRecord.Drop drop) {

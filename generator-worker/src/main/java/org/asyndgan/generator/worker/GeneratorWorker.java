@@ -10,16 +10,14 @@ import java.util.TreeSet;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.LossyOutbox;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.log.LinkSettings;
-import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
@@ -45,7 +43,7 @@ public final class GeneratorWorker implements WorkerRole {
     static final String NAME = "generator";
     static final String WEIGHTS_FLAG = "--initial-weights";
     static final String SHAPE_FLAGS =
-            "--generator-width, --generator-blocks, --generator-site-code, --image-channels and --image-labels";
+            "--draft-width, --generator-width, --generator-blocks, --generator-site-code, --image-channels and --image-labels";
 
     private final WorkerProperties worker;
     private final GeneratorProperties properties;
@@ -88,20 +86,10 @@ public final class GeneratorWorker implements WorkerRole {
             known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
             requireSites(run);
-            memory(run, sites.size()).require();
+            GeneratorMemory.ofTraining(run, sites.size()).require();
             RunAdmin.open(link, run, List.copyOf(sites));
             isAnnounced = true;
         }
-    }
-
-    /** The network, the index of the masks, and the weights: current, averaged and of open batches. */
-    static MemoryEstimate memory(RunSettings run, int sites) {
-        boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
-        int staleness = run.allowedStaleness(sites);
-        int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
-        return run.generatorMemory(run.rowsPerPass())
-                .plus(run.generatorNetwork().memoryOfVersions(2 + earlier))
-                .plusImages(MaskLibrary.maxIndexBytes(run, sites));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -16,12 +17,19 @@ class GeneratorMemoryTest {
     private static final RunSettings SYNC = ASYNC.with("mode", "sync");
 
     @Test
-    void countsATeacherAndTheIndexOfAsManyMasksAsEachSiteMayShare() {
+    void countsTheIndexOfAsManyMasksAsEachSiteMayShare() {
         // 200,000 masks, with three ints and room for three longs each.
-        try (Network network = CentralGenerator.network(SYNC)) {
-            long teacher = (long) Float.BYTES * network.parameters().count();
-            assertThat(heap(SYNC, 100) - heap(SYNC, 1)).isEqualTo(99 * (200_000 * 36 + teacher));
-        }
+        assertThat(heap(SYNC.withoutDraft(), 100) - heap(SYNC.withoutDraft(), 1))
+                .isEqualTo(99L * 200_000 * 36);
+    }
+
+    @Test
+    void countsTheBufferOfTheDraft() {
+        long index = 200_000 * 36;
+        long image = 64 * 64 * Float.BYTES;
+
+        // A site adds 96 samples of three images and a mask.
+        assertThat(heap(SYNC, 2) - heap(SYNC, 1)).isEqualTo(index + 96 * (3 * image + 64 * 64));
     }
 
     @Test
@@ -35,7 +43,7 @@ class GeneratorMemoryTest {
     /** The figures of docs/deploy.md. The heap is 40 % of the container: 1,229 MiB. */
     @Test
     void aHundredSitesAt256PixelsFitAContainerOf3GiB() {
-        MemoryEstimate estimate = GeneratorWorker.memory(ASYNC, 100);
+        MemoryEstimate estimate = GeneratorMemory.ofTraining(ASYNC, 100);
         System.out.println("100 sites, 256 x 256: " + estimate);
 
         assertThat(estimate.heapBytes()).isLessThan(1100L << 20);
@@ -52,6 +60,6 @@ class GeneratorMemoryTest {
     }
 
     private static long heap(RunSettings run, int sites) {
-        return GeneratorWorker.memory(run, sites).heapBytes();
+        return GeneratorMemory.ofTraining(run, sites).heapBytes();
     }
 }

@@ -24,7 +24,15 @@ public sealed interface EventData {
     /** The generator has started or restarted. */
     record Started(long parameters, String engine, String javaVersion) implements EventData {}
 
-    /** The generator has taken a step with gradients of these sites. */
+    /**
+     * The generator has taken a step of the draft.
+     *
+     * @param loss the draft network's latest loss; empty before its first
+     * @param folds the number of each site's answers in this step
+     */
+    record Drafted(double stepsPerSecond, OptionalDouble loss, Map<SiteId, Integer> folds) implements EventData {}
+
+    /** The generator has taken a step with the gradients of these sites' discriminators. */
     record Stepped(double stepsPerSecond, double millis, double learningRate, int drops, Map<SiteId, SiteStep> sites)
             implements EventData {}
 

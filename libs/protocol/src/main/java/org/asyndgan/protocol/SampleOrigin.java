@@ -16,6 +16,7 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * @param withdrawals the sites that are left out by their own decision, earliest first
  * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
  * @param masks how the new masks compare with the real ones
+ * @param denoisers number of sites from whose denoisers the draft was learnt; 0 if the paper's generator made the images
  */
 public record SampleOrigin(
         long seed,
@@ -26,7 +27,8 @@ public record SampleOrigin(
         Optional<WeightsOrigin> initialWeights,
         List<Withdrawal> withdrawals,
         int revision,
-        MaskComparison masks) {
+        MaskComparison masks,
+        int denoisers) {
 
     public SampleOrigin {
         shares = List.copyOf(shares);
@@ -39,14 +41,41 @@ public record SampleOrigin(
             throw new IllegalArgumentException("Samples come from " + sites + " sites, but the copy check counts are "
                     + sitesWithoutAlarm + " and " + sitesWithAlarm);
         }
+        if (denoisers < 0 || denoisers > sites) {
+            throw new IllegalArgumentException(
+                    "Samples come from " + sites + " sites, but from " + denoisers + " denoisers");
+        }
         if (privacy.isPresent()
                 && initialWeights.filter(origin -> origin.privacy().isEmpty()).isPresent()) {
             throw new IllegalArgumentException("Samples state a privacy bound, but their initial weights have none");
         }
     }
 
+    /** Creates the provenance of images that were made without a draft. */
+    public SampleOrigin(
+            long seed,
+            List<SiteShare> shares,
+            int sitesWithoutAlarm,
+            int sitesWithAlarm,
+            Optional<PrivacyStatement> privacy,
+            Optional<WeightsOrigin> initialWeights,
+            List<Withdrawal> withdrawals,
+            int revision,
+            MaskComparison masks) {
+        this(seed, shares, sitesWithoutAlarm, sitesWithAlarm, privacy, initialWeights, withdrawals, revision, masks, 0);
+    }
+
     public int sites() {
         return shares.size();
+    }
+
+    /** Says which generator made the images, for data cards and reports. */
+    public String generator() {
+        if (denoisers == 0) {
+            return "The paper's generator made the images directly from the masks, without a draft.";
+        }
+        return "Each image is a refined draft. The draft network learnt from the "
+                + (denoisers == 1 ? "denoiser of 1 site" : "denoisers of " + denoisers + " sites") + ".";
     }
 
     /** Describes the result of the sites' copy checks, for data cards and reports. */

@@ -83,6 +83,7 @@ final class CommandHelp {
                 "Privacy and approval",
                 "privacy-.*|withhold-.*|send-real-scores|copy-check|approval|allow|min-patients"),
         RUN("Run settings", "run-file|preset"),
+        DRAFT("Draft (the sites' denoisers and the centre's draft network)", "draft-.*"),
         CONNECTION("Connection", "kit|federation|(admin-)?brokers|registry"),
         PROCESS("Process", "config|set|threads|exit-with-parent|engine|device|help(-all)?|version");
 
@@ -96,7 +97,7 @@ final class CommandHelp {
 
         static Group of(OptionSpec option) {
             if (option.userObject() instanceof RunSettings.Help) {
-                return RUN;
+                return option.longestName().startsWith("--draft-") ? DRAFT : RUN;
             }
             return Stream.of(values())
                     .filter(group -> option.longestName().substring(2).matches(group.names))

@@ -16,6 +16,7 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.generator.algorithm.dataset.FurtherCases;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.MaskFolder;
@@ -87,7 +88,7 @@ public final class GenerateCommand implements Runnable {
         SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
         folder.requireNew();
         RunSettings run = file.run();
-        run.generatorMemory(1).require();
+        GeneratorMemory.ofRendering(run).require();
         var further = new FurtherCases(file, style.map(file::style), new Seed(seed).at("generate"));
         try (Screen screen = Screen.open();
                 CaseRenderer renderer = CaseRenderer.open(run, file.weights());

@@ -120,7 +120,7 @@ final class LocalOptions {
                 // Loading fails if a label value or a channel does not fit the run.
                 data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
             }
-            RunMemory memory = RunMemory.of(run, data.sites().size());
+            RunMemory memory = RunMemory.of(run, data.sites().size(), plan.denoisers(run, data));
             screen.note(memory.describe());
             memory.require();
             LocalStack.requireOpenFiles(data.sites().size());

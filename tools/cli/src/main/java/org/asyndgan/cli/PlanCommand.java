@@ -12,6 +12,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.DraftSchedule;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.ProfileChecks;
@@ -70,7 +71,9 @@ public final class PlanCommand implements Callable<Integer> {
             throw new IllegalArgumentException("The profiles were not measured in the " + plane
                     + " plane; omit --image-plane, or ask the sites to pass it to inspect");
         }
-        RunSettings run = plan(data, found, flags, out);
+        int denoisers = DraftSchedule.denoisers(data);
+        RunSettings run = DraftSchedule.DEFAULT.applyTo(plan(data, found, flags, out), flags::isGiven, denoisers);
+        out.println(DraftSchedule.describe(run, denoisers));
         if (found.stream().anyMatch(Warning::spoilsScores)) {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");

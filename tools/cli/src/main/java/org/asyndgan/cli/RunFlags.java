@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
  */
 public final class RunFlags {
 
-    private static final List<String> PRESETS = List.of("private", "paper-brain", "paper-nuclei");
+    private static final List<String> PRESETS = List.of("private", "paper", "paper-brain", "paper-nuclei");
 
     /** The settings that {@code train} and {@code experiment} derive from the data. */
     public static final List<String> FROM_DATA = Stream.of(
@@ -68,8 +68,9 @@ public final class RunFlags {
     @Option(
             names = "--preset",
             paramLabel = "NAME",
-            description = "Predefined settings: private (small discriminators, for differential privacy), paper-brain"
-                    + " or paper-nuclei (the paper's networks, for a GPU). By default, hospitals decline the paper's"
+            description = "Predefined settings: private (small discriminators, for differential privacy), paper (the"
+                    + " paper's networks and learning rates, without a draft), paper-brain"
+                    + " or paper-nuclei (also its image size and steps, for a GPU). By default, hospitals decline the paper's"
                     + " presets: each site needs --allow discriminator.kind=PATCH, and for paper-brain also"
                     + " --allow steps=1..226000.")
     private String preset;

@@ -3,6 +3,7 @@ package org.asyndgan.cli;
 import java.nio.file.Path;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
+import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.runtime.InitialWeights;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +30,7 @@ public final class TrainCommand implements Callable<Integer> {
             names = "--hours",
             paramLabel = "X",
             description =
-                    "Time budget in hours; image size and steps of a new run are chosen to fit (default: at most 1).")
+                    "Time budget in hours; the image size, the draft and the steps of a new run are chosen to fit (default: at most 1).")
     private Double hours;
 
     @Option(
@@ -42,8 +43,15 @@ public final class TrainCommand implements Callable<Integer> {
     private final LocalOptions options = new LocalOptions();
 
     @Mixin
-    private final RunFlags flags =
-            LocalOptions.runFlags(LocalOptions.DEFAULTS).showing("chosen to fit --hours", "steps", "image.size");
+    private final RunFlags flags = LocalOptions.runFlags(LocalOptions.DEFAULTS)
+            .showing(
+                    "chosen to fit --hours",
+                    "steps",
+                    "image.size",
+                    "draft.size",
+                    "draft.width",
+                    "draft.steps",
+                    "draft.siteSteps");
 
     @Override
     public Integer call() {
@@ -53,7 +61,7 @@ public final class TrainCommand implements Callable<Integer> {
         if (initialWeights != null) {
             InitialWeights.requireReadable("--initial-weights", initialWeights);
             options.properties.put(
-                    "asyndgan.generator.initial-weights",
+                    LocalSettings.INITIAL_WEIGHTS,
                     initialWeights.toAbsolutePath().toString());
         }
         return options.execute(flags.given(), data, hours == null ? OptionalDouble.empty() : OptionalDouble.of(hours));

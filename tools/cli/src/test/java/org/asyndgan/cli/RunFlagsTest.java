@@ -67,9 +67,20 @@ class RunFlagsTest {
     }
 
     @Test
+    void thePresetPaperLeavesTheSizeAndTheStepsOpen() {
+        RunFlags paper = parse("--preset=paper");
+
+        assertThat(parse("--preset=paper-brain").given()).containsAllEntriesOf(paper.given());
+        assertThat(paper.given())
+                .containsKeys("generator.kind", "discriminator.kind", "learningRate")
+                .doesNotContainKeys("steps", "image.size");
+        assertThat(paper.settings().draftSteps()).isZero();
+    }
+
+    @Test
     void refusesAnUnknownPresetAndAMissingFile() {
-        assertThatThrownBy(parse("--preset=paper")::settings)
-                .hasMessage("There is no preset 'paper'; choose one of private, paper-brain, paper-nuclei");
+        assertThatThrownBy(parse("--preset=papers")::settings)
+                .hasMessage("There is no preset 'papers'; choose one of private, paper, paper-brain, paper-nuclei");
         assertThatThrownBy(parse("--run-file=nowhere.json")::settings)
                 .hasMessageStartingWith("--run-file nowhere.json cannot be read: ");
     }

@@ -13,6 +13,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.live.view.Scalars;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunEvent;
@@ -52,7 +53,7 @@ public final class TensorBoardFile implements AutoCloseable {
         if (scalars.values().isEmpty()) {
             return;
         }
-        boolean isOfGenerator = event.data() instanceof Stepped;
+        boolean isOfGenerator = event.data() instanceof Stepped || event.data() instanceof Drafted;
         ProtoMessage summary = new ProtoMessage();
         scalars.values().forEach((name, value) -> {
             String tag = (isOfGenerator ? "" : "segmentation/") + name.replaceFirst("\\.", "/");

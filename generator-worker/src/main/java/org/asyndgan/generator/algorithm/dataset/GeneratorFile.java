@@ -97,7 +97,8 @@ public record GeneratorFile(
                         origin.sitesWithAlarm(),
                         origin.privacy().orElse(null),
                         origin.initialWeights().orElse(null),
-                        origin.withdrawals())));
+                        origin.withdrawals(),
+                        origin.denoisers())));
         for (int i = 0; i < examples.size(); i++) {
             metadata.put(EXAMPLE + i, StateJson.write(examples.get(i)));
         }
@@ -145,7 +146,8 @@ public record GeneratorFile(
             int sitesWithAlarm,
             PrivacyStatement privacyOrNull,
             WeightsOrigin initialWeightsOrNull,
-            List<Withdrawal> withdrawals) {
+            List<Withdrawal> withdrawals,
+            int denoisers) {
 
         SampleOrigin toOrigin() {
             return new SampleOrigin(
@@ -157,7 +159,8 @@ public record GeneratorFile(
                     Optional.ofNullable(initialWeightsOrNull),
                     withdrawals,
                     0,
-                    MaskComparison.NONE);
+                    MaskComparison.NONE,
+                    denoisers);
         }
     }
 }

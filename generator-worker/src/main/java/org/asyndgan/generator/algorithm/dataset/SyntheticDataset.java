@@ -113,7 +113,8 @@ public final class SyntheticDataset {
                 generator.initialOrigin(),
                 withdrawals(),
                 generator.state().revision(),
-                plan.comparison());
+                plan.comparison(),
+                generator.state().denoisers());
     }
 
     private List<Withdrawal> withdrawals() {

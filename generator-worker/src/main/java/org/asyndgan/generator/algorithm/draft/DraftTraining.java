@@ -53,7 +53,7 @@ public final class DraftTraining {
     private static final int MIN_BUFFER_PER_SITE = 64;
 
     /** Training steps per answered batch. Two halve the sites' work and the traffic, at the same Dice as one. */
-    private static final int UPDATES_PER_ANSWER = 2;
+    public static final int UPDATES_PER_ANSWER = 2;
 
     /** An answer is clipped to this many σ around its image, which bounds a hostile site's loss at low noise levels. */
     private static final float MAX_DEVIATIONS = 6;
@@ -81,6 +81,11 @@ public final class DraftTraining {
         this.batchSize = run.draftBatchShape()[0];
         this.network = network;
         this.trainer = new DenoiserTrainer(network, DenoiserTrainer.CENTRE_MUON_RATE);
+    }
+
+    /** About the largest number of buffered answers and sampling chains. */
+    public static long maxSamples(int sites) {
+        return BUFFER + (long) sites * (MIN_BUFFER_PER_SITE + SiteAnswers.MIN_CHAINS);
     }
 
     /** Assigns sampling chains to a new batch. */

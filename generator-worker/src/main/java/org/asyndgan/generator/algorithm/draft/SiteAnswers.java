@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class SiteAnswers {
 
     /** Enough chains that a batch mixes noise levels, and few enough that each advances while the network is similar. */
-    private static final int MIN_CHAINS = 32;
+    static final int MIN_CHAINS = 32;
 
     /** The chains that are in no open batch. */
     final List<NoisySample> idle = new ArrayList<>();

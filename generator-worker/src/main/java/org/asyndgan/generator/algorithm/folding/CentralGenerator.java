@@ -166,6 +166,7 @@ public final class CentralGenerator implements AutoCloseable {
                     "The initial weights are a refiner's, but no site has a denoiser from which to learn its draft. Start"
                             + " a run without --initial-weights, or train both runs with --preset paper.");
         }
+        GeneratorMemory.ofTraining(run.withoutDraft(), members().size()).require();
         Network network = network(run.withoutDraft());
         closers.add(network::close);
         adversarial = new AdversarialTraining(

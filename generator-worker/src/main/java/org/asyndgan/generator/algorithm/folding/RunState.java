@@ -90,6 +90,13 @@ public record RunState(
         return !members.isEmpty() && version.step() < draftSteps;
     }
 
+    /** The number of sites whose denoisers' answers have trained the draft network. */
+    public int denoisers() {
+        return (int) members.values().stream()
+                .filter(member -> member.draft().gradients() > 0)
+                .count();
+    }
+
     /** Whether an open batch is a draft batch. */
     boolean isDraft(BatchId batch) {
         return generatedAt(batch) < draftSteps;

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
@@ -25,6 +26,7 @@ import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.schemas.AlertKind;
 import org.asyndgan.schemas.AlertsField;
+import org.asyndgan.schemas.DraftedField;
 import org.asyndgan.schemas.EventMessage;
 import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.PublishedField;
@@ -72,6 +74,8 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
         } else if (data instanceof Stepped step) {
             Map<String, SiteStepField> sites = byName(step.sites(), EventCodec::encodeStep);
             return new SteppedField(step.stepsPerSecond(), step.millis(), step.learningRate(), step.drops(), sites);
+        } else if (data instanceof Drafted step) {
+            return new DraftedField(step.stepsPerSecond(), nullable(step.loss()), byName(step.folds(), folds -> folds));
         } else if (data instanceof SiteChanged change) {
             Participation now = change.participation();
             return new SiteChangedField(
@@ -103,6 +107,9 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
             Map<SiteId, SiteStep> sites = bySite(step.getSites(), EventCodec::decodeStep);
             return new Stepped(
                     step.getStepsPerSecond(), step.getMillis(), step.getLearningRate(), step.getDrops(), sites);
+        } else if (field instanceof DraftedField step) {
+            return new Drafted(
+                    step.getStepsPerSecond(), optional(step.getLoss()), bySite(step.getFolds(), folds -> folds));
         } else if (field instanceof SiteChangedField change) {
             var state = ParticipationState.valueOf(change.getState().name());
             return new SiteChanged(site(change.getSite()), new Participation(state, change.getReason()));

@@ -30,6 +30,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 PixelCodec.encode(sample.image()),
                 origin.seed(),
                 origin.shares().stream().map(Fields::encode).toList(),
+                origin.denoisers(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
                 Fields.encode(origin.privacy()),
@@ -93,7 +94,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                         .toList(),
                 (int) Fields.atLeast(0, "revision", message.getRevision()),
                 new MaskComparison(
-                        message.getMasks().stream().map(this::decodeRow).toList()));
+                        message.getMasks().stream().map(this::decodeRow).toList()),
+                message.getDenoisers());
         return new SyntheticSample(
                 Fields.decode(message.getGeneratedBy()),
                 Fields.name("sample id", message.getId()),

@@ -30,6 +30,7 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
@@ -176,6 +177,7 @@ class RoundTripIT {
                 new SiteStatus(number, word, number % 2 == 0),
                 new Started(number, word, "17"),
                 new Stepped(value, 0.1, 0.2, 3, Map.of(MERCY, part)),
+                new Drafted(value, OptionalDouble.of(0.4), Map.of(MERCY, 2)),
                 new SiteChanged(MERCY, Participation.COPY_ALARM),
                 Alerts.of(List.of(Alerts.Kind.values()).get(Math.floorMod(number, Alerts.Kind.values().length)), word),
                 new Shares(Map.of(MERCY, new SiteShare(0.1, 0.2, 0.3, 0.4))),

@@ -18,6 +18,9 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
     /** The property that turns differential privacy on. */
     public static final String EPSILON = "asyndgan.site.privacy-epsilon";
 
+    /** The property that names the generator's initial weights. */
+    public static final String INITIAL_WEIGHTS = "asyndgan.generator.initial-weights";
+
     public LocalSettings {
         data = Path.of(data).toAbsolutePath().normalize().toString();
         labelMap = List.copyOf(labelMap);
@@ -31,6 +34,15 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
     /** Whether the sites keep their body masks, on request or because differential privacy would not cover them. */
     public boolean withholdsBody() {
         return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
+    }
+
+    /** Whether the sites train no denoisers, on request or because differential privacy would not cover them. */
+    boolean withholdsDenoisers() {
+        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-denoiser"));
+    }
+
+    boolean hasInitialWeights() {
+        return properties.containsKey(INITIAL_WEIGHTS);
     }
 
     public boolean withholdsSliceOrder() {

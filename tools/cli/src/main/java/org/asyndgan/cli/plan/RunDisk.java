@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 
@@ -25,8 +26,11 @@ public record RunDisk(long log, long free) {
     /** Estimates the size of a run on this many real images, and reads the free space on the disk of {@code folder}. */
     public static RunDisk of(RunSettings run, int sites, long images, Path folder) {
         long dataset = DATASET_COPIES * run.samples(images * run.image().views()) * SampleFile.bytesPerSample(run);
-        long elements = (long) run.channels() * run.patchSize() * run.patchSize();
-        return new RunDisk(RunPlan.imagesGenerated(run, sites) * elements * BYTES_PER_ELEMENT + dataset, free(folder));
+        long batch = FloatTensor.elements(run.batchShape());
+        // If no site has a denoiser, the draft's steps have ordinary batches.
+        long first = Math.max(batch, FloatTensor.elements(run.draftBatchShape()));
+        long elements = run.draftSteps() * first + (run.steps() - run.draftSteps()) * batch;
+        return new RunDisk(RunPlan.answersPerStep(run, sites) * elements * BYTES_PER_ELEMENT + dataset, free(folder));
     }
 
     /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */

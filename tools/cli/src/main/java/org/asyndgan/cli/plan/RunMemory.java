@@ -2,6 +2,9 @@ package org.asyndgan.cli.plan;
 
 import java.util.Collections;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
@@ -9,37 +12,58 @@ import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 /**
  * The estimated memory use of a local run's networks.
  *
- * @param generator the estimate for the generator's largest forward pass
+ * @param generator the estimate for the generator, with its draft
  * @param discriminator the estimate for one discriminator with a real and a synthetic batch
+ * @param denoiser the estimate for one site that trains its denoiser
  * @param uNet the estimate for the U-Net of the segmentation trainer or of one baseline
  * @param sites number of discriminators
+ * @param denoisers number of sites that train a denoiser, all at the same time
  */
-public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, MemoryEstimate uNet, int sites) {
+public record RunMemory(
+        MemoryEstimate generator,
+        MemoryEstimate discriminator,
+        MemoryEstimate denoiser,
+        MemoryEstimate uNet,
+        int sites,
+        int denoisers) {
 
     private static final double MEBIBYTE = 1 << 20;
     private static final double GIBIBYTE = 1 << 30;
 
-    public static RunMemory of(RunSettings run, int sites) {
+    public static RunMemory of(RunSettings run, int sites, int denoisers) {
         int side = run.patchSize();
         return new RunMemory(
-                run.generatorMemory(run.rowsPerPass()),
+                GeneratorMemory.ofTraining(denoisers > 0 ? run : run.withoutDraft(), sites),
                 run.discriminatorNetwork().memory(2 * run.batchSize(), side, side),
+                DenoiserPlan.memory(run),
                 SegmentationTraining.memory(run),
-                sites);
+                sites,
+                denoisers);
     }
 
     /** Fails with ADG-610 if the networks do not fit into this process together. */
     public void require() {
-        Collections.nCopies(sites, discriminator).stream()
-                .reduce(generator.plus(uNet), MemoryEstimate::plus)
-                .require();
+        total().require();
+    }
+
+    boolean fits() {
+        return total().shortage().isEmpty();
+    }
+
+    private MemoryEstimate total() {
+        return Stream.concat(
+                        Collections.nCopies(sites, discriminator).stream(),
+                        Collections.nCopies(denoisers, denoiser).stream())
+                .reduce(generator.plus(uNet), MemoryEstimate::plus);
     }
 
     /** Summarises the estimates in one line. */
     public String describe() {
         return "Estimated network memory: generator " + size(bytes(generator)) + ", discriminators "
-                + size(bytes(discriminator)) + " each, U-Net " + size(bytes(uNet)) + "; "
-                + size(bytes(generator) + sites * bytes(discriminator) + bytes(uNet)) + " in total";
+                + size(bytes(discriminator)) + " each, "
+                + (denoisers > 0 ? "denoisers " + size(bytes(denoiser)) + " each, " : "") + "U-Net " + size(bytes(uNet))
+                + "; "
+                + size(bytes(total())) + " in total";
     }
 
     private static long bytes(MemoryEstimate estimate) {

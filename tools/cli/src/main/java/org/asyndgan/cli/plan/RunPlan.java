@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.imaging.dataset.Fit;
@@ -21,18 +22,18 @@ import org.asyndgan.segmentation.algorithm.TrainingSet;
 /**
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
  *
+ * <p>The data set and the U-Nets each get at most a fixed share of the time. Then the longest {@link DraftSchedule} that
+ * fits is chosen, and the refiner gets the rest.
+ *
  * @param given paths of the settings that the user specified
  * @param hours the time budget; if empty, the budget is one hour and the default step count is the maximum
  */
 public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings local) {
 
-    /** The number of steps that the defaults were tuned for. A sync step folds one gradient per site. */
-    private static final long SYNC_STEPS = 4000;
-
     /** The longest schedule, as a multiple of the default. Longer ones have not been tried. */
     private static final long MAX_STEP_FACTOR = 10;
 
-    /** Fewer steps give no useful images, so this minimum takes priority over the time budget. */
+    /** Without a draft, fewer steps give no useful images, so this minimum takes priority over the time budget. */
     private static final long MIN_STEPS = 1000;
 
     private static final long MIN_U_NET_STEPS = 200;
@@ -44,6 +45,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     private static final long MIN_SAMPLES = 2000;
 
     private static final Set<String> SCHEDULE = Set.of("steps", "image.size");
+    private static final Set<String> DRAFT_SHAPE = Set.of("draft.width", "draft.size");
     private static final List<Integer> SIZES = List.of(128, 96, 64);
 
     public RunPlan {
@@ -68,6 +70,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         UnaryOperator<RunSettings> fitted =
                 base -> DataSettings.apply(base, given, images.profile(), local.hasDifferentialPrivacy());
         RunSettings run = fitted.apply(requested);
+        int denoisers = denoisers(run, data);
         if (!given.containsAll(SCHEDULE)) {
             // The sites' U-Nets on both kinds of images share one pre-training.
             int laterUNets = 1 + (local.baselines() ? 1 + sites : 0);
@@ -76,11 +79,19 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                             ? TrainingSet.baselines(data.siteNames()).size()
                             : 0);
             int cores = Runtime.getRuntime().availableProcessors();
-            RunForecast forecast =
-                    new RunForecast(StepTimes.measure(run), sites, uNets, laterUNets, cores, images.trainImages());
+            RunForecast forecast = new RunForecast(
+                    StepTimes.measure(denoisers > 0 ? run : run.withoutDraft()),
+                    sites,
+                    denoisers,
+                    uNets,
+                    laterUNets,
+                    cores,
+                    images.trainImages());
             // The spacing depends on the size, so the data's settings are applied again.
             RunSettings scheduled =
-                    withSchedule(run, shorterSide(run, images.profile().grid()), forecast);
+                    withSchedule(run, shorterSide(run, images.profile().grid()), forecast, candidate -> RunMemory.of(
+                                    candidate, sites, denoisers)
+                            .fits());
             run = fitted.apply(requested.with(Map.of(
                             "generator.samples",
                             scheduled.generator().samples(),
@@ -88,6 +99,14 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                             scheduled.image().size(),
                             "steps",
                             scheduled.steps(),
+                            "draft.size",
+                            scheduled.draft().size(),
+                            "draft.width",
+                            scheduled.draft().width(),
+                            "draft.steps",
+                            scheduled.draft().steps(),
+                            "draft.siteSteps",
+                            scheduled.draft().siteSteps(),
                             "segmentation.steps",
                             scheduled.segmentation().steps())))
                     .with("image.patch", scheduled.image().patch());
@@ -97,7 +116,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                         + run.generator().samples() + " images; `asyndgan generate` makes more");
             }
         }
-        run = withAugmentation(run, sites, images.trainImages());
+        notes.accept(DraftSchedule.describe(run, denoisers));
+        run = withAugmentation(run, sites, denoisers, images.trainImages());
         notes.accept(DataSettings.describe(run, images.profile()));
         ProfileChecks.lostClasses(images.profile(), run.dataset()).forEach(warning -> notes.accept(warning.toString()));
         NameCheck.unusedChannels(data.folder(), run.dataset()).forEach(notes);
@@ -115,60 +135,92 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return run;
     }
 
-    /** The combined U-Nets count towards the time budget, but have no influence on the image size. */
-    RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
-        RunSettings sized = schedule(requested, sizes(requested, shorterSide), forecast.withoutCombinedUNets());
-        return schedule(
-                requested,
-                List.of(
-                        sized.dataset().hasVolumes()
-                                ? sized.image().patch()
-                                : sized.image().size()),
-                forecast);
+    /** The number of sites that will train a denoiser. */
+    public int denoisers(RunSettings run, LocalData data) {
+        return run.hasDraft() && !local.withholdsDenoisers()
+                ? DraftSchedule.denoisers(data.summary().profile())
+                : 0;
     }
 
-    /** Picks the largest picture size, or patch of a volume, at which the default steps fit the budget: steps matter more than resolution. */
-    private RunSettings schedule(RunSettings requested, List<Integer> sizes, RunForecast forecast) {
-        long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
-        // Under differential privacy, more steps require more noise per step.
-        long maxSteps =
-                hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
-        double seconds = hours.orElse(1) * 3600;
-        RunSettings run = requested;
-        for (int size : sizes) {
-            run = choose(requested, requested.dataset().hasVolumes() ? "image.patch" : "image.size", size);
-            long samples = Math.max(MIN_SAMPLES, (long) (MAX_DATASET_SHARE * seconds / forecast.sample(run)));
-            if (samples < forecast.samples(run)) {
-                run = choose(run, "generator.samples", (int) samples);
-            }
-            long uNetSteps = forecast.uNetStepsWithin(MAX_U_NET_SHARE * seconds, run);
-            run = choose(
-                    run,
-                    "segmentation.steps",
-                    Math.min(requested.segmentation().steps(), Math.max(MIN_U_NET_STEPS, uNetSteps)));
-            long fitting = forecast.stepsWithin(seconds, run);
-            run = choose(run, "steps", Math.max(MIN_STEPS, Math.min(maxSteps, fitting)));
+    /**
+     * Picks the largest picture size, or patch of a volume, at which the default steps fit the budget: steps matter more
+     * than resolution. The combined U-Nets and a longer draft count towards the budget, but have no influence on the size.
+     *
+     * @param hasMemoryFor whether a run with a larger draft than the standard one fits into memory
+     */
+    RunSettings withSchedule(
+            RunSettings requested, int shorterSide, RunForecast forecast, Predicate<RunSettings> hasMemoryFor) {
+        RunForecast simpler = forecast.withoutCombinedUNets();
+        long wanted = given.contains("steps") ? requested.steps() : DraftSchedule.defaultSteps(requested);
+        RunSettings sized = requested;
+        for (int size : sizes(requested, shorterSide)) {
+            sized = choose(requested, requested.dataset().hasVolumes() ? "image.patch" : "image.size", size);
+            RunSettings run = schedule(sized, DraftSchedule.STANDARD, simpler);
             if (run.segmentation().equals(requested.segmentation())
-                    && fitting >= (given.contains("steps") ? requested.steps() : defaultSteps)) {
+                    && simpler.draftSteps(run) + simpler.stepsWithin(seconds(), run) >= wanted) {
                 break;
             }
         }
-        return run;
+        DraftSchedule draft = hours.isPresent() ? DraftSchedule.LONGEST : DraftSchedule.DEFAULT;
+        for (; !draft.equals(DraftSchedule.SHORTEST); draft = draft.shorter()) {
+            RunSettings run = schedule(sized, draft, forecast);
+            if (forecast.stepsWithin(seconds(), run) >= draft.refinerSteps(run)
+                    && (draft.siteSteps() <= DraftSchedule.DEFAULT.siteSteps() || hasMemoryFor.test(run))) {
+                break;
+            }
+        }
+        return schedule(sized, draft, forecast);
+    }
+
+    /** Shortens the data set and the U-Nets to their shares of the budget, and gives the refiner what the draft leaves. */
+    private RunSettings schedule(RunSettings sized, DraftSchedule draft, RunForecast forecast) {
+        RunSettings run = draft.applyTo(sized, this::isFixed, forecast.denoisers());
+        long samples = Math.max(MIN_SAMPLES, (long) (MAX_DATASET_SHARE * seconds() / forecast.sample(run)));
+        if (samples < forecast.samples(run)) {
+            run = choose(run, "generator.samples", (int) samples);
+        }
+        long uNetSteps = forecast.uNetStepsWithin(MAX_U_NET_SHARE * seconds(), run);
+        run = choose(
+                run,
+                "segmentation.steps",
+                Math.min(sized.segmentation().steps(), Math.max(MIN_U_NET_STEPS, uNetSteps)));
+        long draftSteps = forecast.draftSteps(run);
+        long minSteps = draftSteps > 0
+                ? draftSteps + draft.refinerSteps(run)
+                : Math.max(MIN_STEPS, run.draft().steps() + 1);
+        // Under differential privacy, more steps require more noise per step.
+        long factor = hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR : 1;
+        long fitting =
+                Math.min(forecast.stepsWithin(seconds(), run), factor * DraftSchedule.defaultSteps(run) - draftSteps);
+        return choose(run, "steps", Math.max(minSteps, draftSteps + fitting));
+    }
+
+    /** Initial weights fit only one width of the draft network, and were trained at one size. */
+    private boolean isFixed(String path) {
+        return given.contains(path) || (local.hasInitialWeights() && DRAFT_SHAPE.contains(path));
+    }
+
+    private double seconds() {
+        return hours.orElse(1) * 3600;
     }
 
     /** Decides whether to use discriminator augmentation. Differential privacy makes it unnecessary. */
-    RunSettings withAugmentation(RunSettings run, int sites, int images) {
-        double timesSeen =
-                (double) imagesGenerated(run, sites) / images / run.image().views();
+    RunSettings withAugmentation(RunSettings run, int sites, int denoisers, int images) {
+        long steps = run.steps() - (denoisers > 0 ? run.draftSteps() : 0);
+        double timesSeen = (double) steps
+                * run.batchSize()
+                * answersPerStep(run, sites)
+                / images
+                / run.image().views();
         return choose(
                 run,
                 "discriminator.augmented",
                 !local.hasDifferentialPrivacy() && DiscriminatorAugmentation.helps(timesSeen));
     }
 
-    /** Counts the images generated for all sites. An async step usually folds one gradient. */
-    static long imagesGenerated(RunSettings run, int sites) {
-        return run.steps() * run.batchSize() * (run.mode() == FoldMode.SYNC ? sites : 1);
+    /** An async step usually folds one answer. */
+    static int answersPerStep(RunSettings run, int sites) {
+        return run.mode() == FoldMode.SYNC ? sites : 1;
     }
 
     private RunSettings choose(RunSettings run, String path, Object value) {

@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Collections;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
@@ -12,6 +13,12 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.nn.diffusion.DenoiserTrainer;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoisyBatch;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.nn.network.Adam;
@@ -28,8 +35,13 @@ import org.asyndgan.protocol.RunSettings;
  * @param generator a generator step: forward, backward and Adam
  * @param discriminator a discriminator step on a real and a synthetic image, plus the synthetic image's gradient
  * @param uNet a U-Net step: forward, backward and Adam
+ * @param denoising the forward pass of a denoiser, or of the draft network, of width {@value #DENOISER_WIDTH}
+ * @param denoiser a training step of that network: forward, backward, Muon and Adam
  */
-public record StepTimes(double generation, double generator, double discriminator, double uNet) {
+public record StepTimes(
+        double generation, double generator, double discriminator, double uNet, double denoising, double denoiser) {
+
+    static final int DENOISER_WIDTH = 32;
 
     private static final int SIDE = 64;
     private static final int BATCH = 2;
@@ -69,13 +81,37 @@ public record StepTimes(double generation, double generator, double discriminato
                     .imageGradient(discriminator, discriminator.forward(both.rows(0, BATCH)), run.classes());
             NamedTensors images = NamedTensors.generate(uNet.inputNames(), name -> images(BATCH, run.channels(), side));
             double pixels = (double) BATCH * side * side;
+            DenoiserTimes ofDenoiser = run.hasDraft() ? measureDenoiser(run) : new DenoiserTimes(0, 0);
             return new StepTimes(
                     seconds(() -> generator.forward(inputs.get(), seeds)) / pixels,
                     secondsOfStep(generator, inputs, seeds) / pixels,
                     (secondsOfStep(discriminator, () -> both) + seconds(answer)) / pixels,
-                    secondsOfStep(uNet, () -> images) / pixels);
+                    secondsOfStep(uNet, () -> images) / pixels,
+                    ofDenoiser.forward,
+                    ofDenoiser.step);
         } finally {
             Engine.useThreads(threads);
+        }
+    }
+
+    /** Uses a full batch, because Muon's time does not depend on the number of pixels. */
+    private static DenoiserTimes measureDenoiser(RunSettings run) {
+        int rows = run.draftBatchShape()[0];
+        FloatTensor images = images(rows, run.channels(), SIDE);
+        FloatTensor masks = FloatTensor.stack(
+                Collections.nCopies(rows, stripes(run.classes(), SIDE).oneHot()));
+        var means = new ClassMeans(FloatTensor.zeros(run.classes(), run.channels()), false);
+        var batch = new NoisyBatch(
+                images, Diffusion.trainingLevels(new SplittableRandom(0), rows), masks, new int[rows], means);
+        FloatTensor weights = FloatTensor.generate(i -> 1, images.shape());
+        try (var network = new DenoisingNetwork(new Denoiser(run.channels(), run.classes(), 1, DENOISER_WIDTH), 1)) {
+            var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+            double pixels = (double) rows * SIDE * SIDE;
+            double step = seconds(() -> {
+                network.accumulateGradients(batch, images, weights);
+                trainer.step(0);
+            });
+            return new DenoiserTimes(seconds(() -> network.denoise(batch)) / pixels, step / pixels);
         }
     }
 
@@ -123,4 +159,6 @@ public record StepTimes(double generation, double generator, double discriminato
         }
         return FloatTensor.adopt(values, rows, channels, side, side);
     }
+
+    private record DenoiserTimes(double forward, double step) {}
 }

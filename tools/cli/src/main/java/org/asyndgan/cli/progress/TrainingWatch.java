@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.EventData.Stepped;
+import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.SiteId;
@@ -29,6 +31,8 @@ public final class TrainingWatch {
     private final Map<SiteId, SiteStatus> statuses = new HashMap<>();
     private final Map<Class<?>, EventData> latest = new HashMap<>();
     private final Set<String> maskWarnings = new LinkedHashSet<>();
+    private final NavigableMap<Long, Drafted> drafts = new TreeMap<>();
+    private final Map<SiteId, String> training = new TreeMap<>();
     private long step;
 
     public void see(RunEvent event) {
@@ -38,11 +42,22 @@ public final class TrainingWatch {
             return;
         }
         latest.put(data.getClass(), data);
-        if (data instanceof Started || data instanceof Stepped || data instanceof Published) {
+        if (data instanceof Started
+                || data instanceof Drafted
+                || data instanceof Stepped
+                || data instanceof Published) {
             step = Math.max(step, event.step());
         }
         if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.MASKS_DIFFER) {
             maskWarnings.addAll(alerts.messages());
+        } else if (data instanceof SiteChanged change) {
+            Participation now = change.participation();
+            training.compute(
+                    change.site(), (site, before) -> now.is(ParticipationState.TRAINING) ? now.reason() : null);
+        } else if (data instanceof Drafted drafted) {
+            steps.clear();
+            drafts.tailMap(event.step()).clear();
+            drafts.put(event.step(), drafted);
         } else if (data instanceof Stepped stepped) {
             // A restarted generator repeats the steps since its checkpoint, so discard their old values.
             steps.values().forEach(ofSite -> ofSite.tailMap(event.step()).clear());
@@ -59,7 +74,8 @@ public final class TrainingWatch {
                             + " a real one. The site has paused (" + ErrorCode.COPY_ALARM + ").");
         }
         if (event.data() instanceof SiteChanged change
-                && !change.participation().is(ParticipationState.JOINED)) {
+                && !change.participation().is(ParticipationState.JOINED)
+                && !change.participation().is(ParticipationState.TRAINING)) {
             return Optional.of("Site " + change.site() + ", " + change.participation());
         }
         if (event.data() instanceof Alerts alerts
@@ -72,6 +88,18 @@ public final class TrainingWatch {
     /** The generator's warnings that new masks differ from the real ones. */
     public List<String> maskWarnings() {
         return List.copyOf(maskWarnings);
+    }
+
+    /** The progress of each site that is training its denoiser, in its own words. */
+    public Map<SiteId, String> sitesInTraining() {
+        return Collections.unmodifiableMap(training);
+    }
+
+    /** The draft network's loss by step. */
+    public Map<Long, Double> draftLosses() {
+        Map<Long, Double> losses = new TreeMap<>();
+        drafts.forEach((at, drafted) -> drafted.loss().ifPresent(loss -> losses.put(at, loss)));
+        return losses;
     }
 
     /** The generator's highest step so far. */
@@ -93,8 +121,11 @@ public final class TrainingWatch {
         return Collections.unmodifiableNavigableMap(steps.getOrDefault(site, new TreeMap<>()));
     }
 
-    /** The number of a site's gradients that were folded. */
+    /** The number of a site's answers that were folded, in both stages. */
     public long folds(SiteId site) {
-        return steps(site).values().stream().mapToLong(SiteStep::folds).sum();
+        return steps(site).values().stream().mapToLong(SiteStep::folds).sum()
+                + drafts.values().stream()
+                        .mapToLong(drafted -> drafted.folds().getOrDefault(site, 0))
+                        .sum();
     }
 }

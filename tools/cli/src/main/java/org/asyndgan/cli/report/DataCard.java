@@ -89,8 +89,9 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
         return first.count() + " synthetic images with their masks, " + side + " x " + side + " pixels."
                 + (run.asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
                 + " The generator was trained for " + first.generatedBy().step()
-                + " steps against the discriminators of "
-                + count(origin.sites(), "site") + ", which did not share any real images."
+                + " steps" + (origin.denoisers() > 0 ? ", first on the draft and then" : "")
+                + " against the discriminators of "
+                + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
                 + origin.initialWeights().map(DataCard::initialWeights).orElse("");
     }
 

@@ -1,6 +1,7 @@
 package org.asyndgan.cli.report;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.plan.RunForecast;
@@ -30,6 +31,7 @@ final class ReportPage {
         page.add(pictures);
         report.training().ifPresent(gan -> {
             page.add(Html.heading("Losses"));
+            page.add(Html.note(gan.method()));
             page.add(charts(gan));
             page.add(Html.heading("Shares of the sites"));
             List<SiteTraffic> known = report.sites().stream()
@@ -63,13 +65,18 @@ final class ReportPage {
     }
 
     private static String charts(GanSummary gan) {
-
-        return Html.grid(List.of(
+        List<String> charts = new ArrayList<>();
+        if (!gan.draftLoss().isEmpty()) {
+            charts.add(chart("draft network’s loss", Map.of("draft", gan.draftLoss())));
+        }
+        Collections.addAll(
+                charts,
                 chart("generator’s loss at each site", gan.adversarialLoss()),
                 gan.discriminatorLoss().values().stream().allMatch(Map::isEmpty)
                         ? Html.note("The discriminators’ losses depend on real images and stay at the sites, unless"
                                 + " asyndgan.site.send-real-scores is true.")
-                        : chart("discriminator’s loss at each site", gan.discriminatorLoss())));
+                        : chart("discriminator’s loss at each site", gan.discriminatorLoss()));
+        return Html.grid(charts);
     }
 
     private static String chart(String title, Map<String, Map<Long, Double>> curves) {

@@ -128,6 +128,8 @@ public record RunReport(
      * @param generator the generator's {@code parameters} and {@code stepsPerSecond}, if it has reported them
      * @param copyCheck a description of the sites' copy check results
      * @param warnings the generator's warnings about the new masks
+     * @param method says which generator made the data set
+     * @param draftLoss the draft network's loss by step; empty without a draft
      * @param adversarialLoss the adversarial loss by site and step
      * @param discriminatorLoss the discriminator loss by site and step; empty for a site that does not share it
      */
@@ -136,6 +138,8 @@ public record RunReport(
             Map<String, Number> generator,
             String copyCheck,
             List<String> warnings,
+            String method,
+            Map<Long, Double> draftLoss,
             Map<String, Map<Long, Double>> adversarialLoss,
             Map<String, Map<Long, Double>> discriminatorLoss) {
 

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
@@ -132,10 +133,15 @@ public final class LocalRun {
 
     private void trainGan(BooleanSupplier read) {
         screen.stage("The sites prepare their images, share their masks and warm up their discriminators");
-        await(read, () -> recorder.step() > 0 || workers.isDone(GENERATOR));
+        await(read, () -> recorder.areSitesTraining() || hasReached(1));
+        if (!hasReached(1)) {
+            screen.stage("The sites train their denoisers, for at most " + run.denoiserSteps() + " steps each");
+            await(read, () -> {
+                recorder.showSiteTraining(screen);
+                return hasReached(1);
+            });
+        }
         folder.markBegun();
-        screen.stage("Training the generator: " + run.steps() + " "
-                + run.mode().name().toLowerCase(Locale.ROOT) + " steps, batch size " + run.batchSize());
         // Start these after the first step, so that they do not delay it.
         workers.start(SEGMENTER);
         page.start(workers);
@@ -149,15 +155,34 @@ public final class LocalRun {
             baselines.useCores(
                     Runtime.getRuntime().availableProcessors() - data.sites().size());
         }
-        await(read, () -> {
-            screen.progress("steps", recorder.step(), run.steps(), recorder.status());
-            return recorder.step() >= run.steps() || workers.isDone(GENERATOR);
-        });
+        long draftSteps = recorder.hasDraft() ? run.draftSteps() : 0;
+        if (draftSteps > 0) {
+            showSteps(read, "the draft network", 0, draftSteps, recorder::draftStatus);
+        }
+        showSteps(
+                read,
+                draftSteps > 0 ? "the refiner" : "the paper's network",
+                draftSteps,
+                run.steps(),
+                recorder::status);
         screen.stage("Building the masks and generating the data set");
         await(read, () -> {
             recorder.showPublishing(screen);
             return workers.isDone(GENERATOR);
         });
+    }
+
+    private void showSteps(BooleanSupplier read, String network, long from, long to, Supplier<String> status) {
+        screen.stage("Training the generator, " + network + ": " + (to - from) + " "
+                + run.mode().name().toLowerCase(Locale.ROOT) + " steps");
+        await(read, () -> {
+            screen.progress("steps", Math.max(0, Math.min(to, recorder.step()) - from), to - from, status.get());
+            return hasReached(to);
+        });
+    }
+
+    private boolean hasReached(long step) {
+        return recorder.step() >= step || workers.isDone(GENERATOR);
     }
 
     private void trainUNets(BooleanSupplier read, SampleFile samples) {

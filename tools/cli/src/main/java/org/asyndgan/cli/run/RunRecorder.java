@@ -10,6 +10,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
@@ -28,6 +29,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalBroker;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.SiteStatus;
@@ -48,6 +50,7 @@ import org.asyndgan.segmentation.evaluation.Picture;
 final class RunRecorder {
 
     private static final int PREVIEWS_SHOWN = 6;
+    private static final int SITES_SHOWN = 2;
 
     private final RunSettings run;
     private final LocalData data;
@@ -79,6 +82,35 @@ final class RunRecorder {
 
     long step() {
         return watch.step();
+    }
+
+    /** Whether the run has a draft, which is known after its first step. */
+    boolean hasDraft() {
+        return watch.latest(Drafted.class).isPresent();
+    }
+
+    boolean areSitesTraining() {
+        return !watch.sitesInTraining().isEmpty();
+    }
+
+    /** Shows how many sites are ready, and how far the others have trained their denoisers. */
+    void showSiteTraining(Screen screen) {
+        Map<SiteId, String> training = watch.sitesInTraining();
+        int sites = data.sites().size();
+        screen.progress(
+                "sites",
+                (long) sites - training.size(),
+                sites,
+                training.entrySet().stream()
+                        .limit(SITES_SHOWN)
+                        .map(site -> site.getKey() + " " + site.getValue())
+                        .collect(Collectors.joining(", ")));
+    }
+
+    /** Returns a status line with the draft network's latest loss. */
+    String draftStatus() {
+        OptionalDouble loss = watch.latest(Drafted.class).map(Drafted::loss).orElse(OptionalDouble.empty());
+        return loss.isPresent() ? String.format(Locale.ROOT, "loss %.3f", loss.getAsDouble()) : "";
     }
 
     /** The step of the U-Net, which is 0 until it trains. */
@@ -118,6 +150,8 @@ final class RunRecorder {
                 generator,
                 samples.first().origin().copyCheck(),
                 watch.maskWarnings(),
+                samples.first().origin().generator(),
+                watch.draftLosses(),
                 curves(part -> OptionalDouble.of(part.adversarialLoss())),
                 curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(

@@ -18,11 +18,12 @@ class RunDiskTest {
 
     @Test
     void countsEachSitesImagesAndTheirGradients(@TempDir Path runs) {
-        RunSettings run =
-                RunSettings.DEFAULT.with(Map.of("mode", "SYNC", "steps", 1000, "image.channels", Modality.RGB));
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("mode", "SYNC", "steps", 1000, "draft.steps", 100, "image.channels", Modality.RGB));
 
-        // Four sites, one three-channel image per batch, one byte per element in each direction.
-        assertThat(RunDisk.of(run, 4, 0, runs).log()).isEqualTo(1000L * 4 * 3 * 64 * 64 * 2);
+        // Four sites, eight three-channel images per draft batch and one per other batch, one byte per element in each
+        // direction.
+        assertThat(RunDisk.of(run, 4, 0, runs).log()).isEqualTo((100L * 8 + 900) * 4 * 3 * 64 * 64 * 2);
         // Ten images give 40 samples with a mask each, in five copies.
         assertThat(RunDisk.of(run, 0, 10, runs).log()).isEqualTo(5 * 40 * 4 * 64 * 64);
     }

@@ -12,18 +12,19 @@ class RunMemoryTest {
     private static final long GIBIBYTE = 1L << 30;
 
     @Test
-    void countsTheDiscriminatorOfEverySite() {
-        RunMemory memory = new RunMemory(estimate(4), estimate(1), estimate(2), 3);
+    void countsTheDiscriminatorAndDenoiserOfEverySite() {
+        RunMemory memory = new RunMemory(estimate(4), estimate(1), estimate(3), estimate(2), 3, 2);
 
         assertThat(memory.describe())
-                .isEqualTo("Estimated network memory: generator 4.0 GiB, discriminators 1.0 GiB each, U-Net 2.0 GiB;"
-                        + " 9.0 GiB in total");
+                .isEqualTo(
+                        "Estimated network memory: generator 4.0 GiB, discriminators 1.0 GiB each, denoisers 3.0 GiB each, U-Net 2.0 GiB;"
+                                + " 15.0 GiB in total");
     }
 
     @Test
     void isRefusedIfTheNetworksDoNotFitTogether() {
         long max = Runtime.getRuntime().maxMemory();
-        RunMemory memory = new RunMemory(estimate(0), new MemoryEstimate(max / 2, 0), estimate(0), 3);
+        RunMemory memory = new RunMemory(estimate(0), new MemoryEstimate(max / 2, 0), estimate(0), estimate(0), 3, 0);
 
         assertThatThrownBy(memory::require)
                 .isInstanceOf(CodedException.class)

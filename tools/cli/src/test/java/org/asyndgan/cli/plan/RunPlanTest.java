@@ -16,6 +16,7 @@ import java.util.Set;
 import javax.imageio.ImageIO;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunSettings.DraftSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,9 +25,20 @@ class RunPlanTest {
     private static final double PIXELS = 64 * 64;
 
     /** At 64 x 64 pixels the generator takes 0.09 s per step with overhead, a discriminator 0.03 s, a U-Net nothing. */
-    private static final StepTimes TIMES = new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0);
+    private static final StepTimes TIMES = new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0, 0, 0);
 
-    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 1, 2, 0);
+    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 0, 5, 1, 2, 0);
+
+    /** As {@link #TIMES}, and at 64 x 64 pixels a denoiser of width 32 takes 0.08 s to answer and 0.24 s to train on 8 images. */
+    private static final RunForecast WITH_DRAFT = new RunForecast(
+            new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0, 0.01 / 1.4 / PIXELS, 0.03 / 1.4 / PIXELS),
+            3,
+            3,
+            5,
+            1,
+            2,
+            0);
+
     private static final RunSettings ASYNC = RunSettings.DEFAULT;
     private static final RunSettings SYNC = ASYNC.with("mode", "SYNC");
     private static final LocalSettings PLAIN = new LocalSettings("data", List.of(), true, Map.of());
@@ -62,6 +74,91 @@ class RunPlanTest {
     }
 
     @Test
+    void estimatesEveryStageOfARunWithADraft() {
+        RunSettings run = ASYNC.with(
+                Map.of("steps", 3800, "draft.steps", 800, "draft.siteSteps", 1000, "generator.samples", 100));
+
+        // Three sites share two cores.
+        assertThat(WITH_DRAFT.siteTraining(run)).isCloseTo(1000 * 0.24 * 1.5, within(1e-6));
+        assertThat(WITH_DRAFT.draftStep(run)).isCloseTo(2 * 0.24, within(1e-9));
+        assertThat(WITH_DRAFT.draftStep(run.with("mode", "SYNC"))).isCloseTo(3 * 2 * 0.24 + 2 * 0.08, within(1e-9));
+        // A refiner step needs one pass of the draft network, and a sample twelve.
+        assertThat(WITH_DRAFT.generator(run)).isCloseTo(360 + 800 * 0.48 + 3000 * 0.1 + 100 * 0.12, within(1e-6));
+    }
+
+    @Test
+    void aLargerBudgetBuysLongerTrainingAndAWiderLargerDraft() {
+        assertThat(draft(plan(0.01), ASYNC, 128)).isEqualTo(new DraftSettings(32, 16, 240, 300));
+        // 60 s and 1.044 s per site step: 0.36 at the sites, 0.384 for the draft and 0.3 for the refiner.
+        assertThat(draft(plan(0.32), ASYNC, 128)).isEqualTo(new DraftSettings(64, 32, 800, 1000));
+        assertThat(draft(plan(0.3), ASYNC, 128)).isEqualTo(new DraftSettings(64, 24, 720, 900));
+        assertThat(draft(plan(100), ASYNC, 128)).isEqualTo(new DraftSettings(128, 64, 8000, 10_000));
+    }
+
+    @Test
+    void withoutABudgetTheDraftKeepsTheStandardShape() {
+        RunPlan plan = new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN);
+
+        assertThat(draft(plan, ASYNC, 64)).isEqualTo(new DraftSettings(64, 32, 1200, 1500));
+        assertThat(draft(plan, SYNC, 64)).isEqualTo(new DraftSettings(64, 32, 400, 1500));
+    }
+
+    @Test
+    void theStagesFillTheBudget() {
+        for (RunSettings requested : List.of(ASYNC, SYNC)) {
+            for (double hours : new double[] {0.2, 0.5, 1, 3}) {
+                RunSettings run = plan(hours).withSchedule(requested, 128, WITH_DRAFT, any -> true);
+
+                assertThat(WITH_DRAFT.seconds(run)).isBetween(hours * 3600 - 2, hours * 3600);
+            }
+        }
+    }
+
+    @Test
+    void theDraftFitsTheImageTheMemoryAndInitialWeights() {
+        var pretrained = new LocalSettings("data", List.of(), true, Map.of(LocalSettings.INITIAL_WEIGHTS, "weights"));
+
+        assertThat(draft(plan(100), ASYNC, 56).size()).isEqualTo(48);
+        assertThat(plan(100)
+                        .withSchedule(ASYNC, 128, WITH_DRAFT, run -> run.draftSize() <= 64)
+                        .draft())
+                .isEqualTo(new DraftSettings(64, 48, 2320, 2900));
+        assertThat(draft(new RunPlan(Set.of(), OptionalDouble.of(100), pretrained), ASYNC, 128))
+                .isEqualTo(new DraftSettings(64, 32, 8000, 10_000));
+    }
+
+    @Test
+    void keepsExplicitDraftSettings() {
+        RunSettings longDraft = plan(0.01, "draft.steps", "draft.width")
+                .withSchedule(SYNC.with(Map.of("draft.steps", 9000, "draft.width", 40)), 64, WITH_DRAFT, any -> true);
+        RunSettings fewSteps = plan(1, "steps").withSchedule(SYNC.with("steps", 12), 64, WITH_DRAFT, any -> true);
+
+        assertThat(longDraft.draft()).isEqualTo(new DraftSettings(32, 40, 9000, 300));
+        assertThat(longDraft.steps()).isEqualTo(9000 + 360);
+        assertThat(fewSteps.draftSteps()).isEqualTo(2);
+        assertThat(fewSteps.steps()).isEqualTo(12);
+    }
+
+    @Test
+    void aLargeFederationGetsEnoughAnswersFromEachSite() {
+        RunSettings run = DraftSchedule.DEFAULT.applyTo(ASYNC, path -> false, 300);
+
+        assertThat(run.draftSteps()).isEqualTo(300 * 48);
+        assertThat(run.steps()).isEqualTo(300 * 48 + 4500);
+    }
+
+    @Test
+    void saysBeforehandIfNoSiteCanHaveADenoiser(@TempDir Path runs) {
+        var local = new LocalSettings("../../samples/nuclei", List.of(), true, PRIVATE.properties());
+        LocalData data = LocalData.of(local, RunFolder.create(runs, "run"), Plane.NONE);
+        List<String> notes = new ArrayList<>();
+
+        new RunPlan(Set.of("image.size", "steps"), OptionalDouble.empty(), local).settle(SYNC, data, notes::add);
+
+        assertThat(notes).anyMatch(note -> note.startsWith("No site can have a denoiser"));
+    }
+
+    @Test
     void refusesHoursThatCanChangeNothing() {
         assertThatThrownBy(() -> plan(0.25, "steps", "image.size")).hasMessageContainingAll("--hours", "--run-file");
     }
@@ -79,15 +176,21 @@ class RunPlanTest {
 
     @Test
     void shortensTheUNetsUntilTheGanHasMoreThanHalfOfTheTime() {
-        RunForecast slowUNets = new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
+        RunForecast slowUNets =
+                new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 3, 0, 5, 1, 2, 0);
 
         // 3 turns x 1.2 x 0.02 s x 16 = 1.152 s per step, in 0.45 x 900 s.
-        assertThat(plan(0.25).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
+        assertThat(plan(0.25)
+                        .withSchedule(SYNC, 64, slowUNets, any -> true)
+                        .segmentation()
+                        .steps())
                 .isEqualTo(351);
-        assertThat(plan(1).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
+        assertThat(plan(1).withSchedule(SYNC, 64, slowUNets, any -> true)
+                        .segmentation()
+                        .steps())
                 .isEqualTo(1000);
         assertThat(plan(0.25, "segmentation.steps")
-                        .withSchedule(SYNC, 64, slowUNets)
+                        .withSchedule(SYNC, 64, slowUNets, any -> true)
                         .segmentation()
                         .steps())
                 .isEqualTo(1000);
@@ -95,9 +198,10 @@ class RunPlanTest {
 
     @Test
     void theCombinedUNetsDoNotLowerTheImageSize() {
-        RunForecast forecast = new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS), 3, 8, 4, 2, 0);
+        RunForecast forecast =
+                new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS, 0, 0), 3, 0, 8, 4, 2, 0);
 
-        RunSettings run = plan(1).withSchedule(SYNC, 128, forecast);
+        RunSettings run = plan(1).withSchedule(SYNC, 128, forecast, any -> true);
 
         // A U-Net takes 461 s at 128 x 128 pixels. Three turns fit into 0.45 x 3600 s; four must be shortened.
         assertThat(run.image().size()).isEqualTo(128);
@@ -115,11 +219,12 @@ class RunPlanTest {
 
     @Test
     void estimatesStepsByModeAndUNetsByAvailableCores() {
-        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
+        RunForecast withUNets =
+                new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 3, 0, 5, 1, 2, 0);
 
         assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
         assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
-        assertThat(new RunForecast(TIMES, 3, 5, 1, 1, 0).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
+        assertThat(new RunForecast(TIMES, 3, 0, 5, 1, 1, 0).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
         // Each U-Net takes 1.2 x 0.02 x 1000 x 16 = 384 s, so five leave 10 of the 2 x 965 processor seconds.
         assertThat(withUNets.stepsWithin(60 + 965, ASYNC)).isEqualTo(111);
         assertThat(withUNets.describe(ASYNC))
@@ -129,7 +234,8 @@ class RunPlanTest {
 
     @Test
     void waitsForAllUNetsThatNeedTheSyntheticImages() {
-        RunForecast forecast = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 8, 4, 2, 0);
+        RunForecast forecast =
+                new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 3, 0, 8, 4, 2, 0);
 
         // After the GAN, two turns of 384 s. That leaves 3,000 s for steps of 0.09 s.
         assertThat(forecast.stepsWithin(60 + 768 + 3000, ASYNC)).isEqualTo(33_333);
@@ -152,8 +258,17 @@ class RunPlanTest {
                         128,
                         "image.symmetry",
                         "DIHEDRAL",
+                        "draft.width",
+                        16,
+                        "draft.size",
+                        32,
+                        "draft.siteSteps",
+                        300,
+                        // 240 answers of four sites, and 360 steps of the refiner.
+                        "draft.steps",
+                        60,
                         "steps",
-                        1000,
+                        420,
                         "segmentation.steps",
                         200)));
     }
@@ -185,8 +300,13 @@ class RunPlanTest {
         return site.toString();
     }
 
+    private static DraftSettings draft(RunPlan plan, RunSettings requested, int shorterSide) {
+        return plan.withSchedule(requested, shorterSide, WITH_DRAFT, any -> true)
+                .draft();
+    }
+
     private static boolean augments(RunPlan plan, int images) {
-        return plan.withAugmentation(ASYNC.with("steps", 800), 3, images)
+        return plan.withAugmentation(ASYNC.with("steps", 800), 3, 0, images)
                 .discriminator()
                 .augmented();
     }
@@ -196,7 +316,7 @@ class RunPlanTest {
     }
 
     private static String chosen(RunPlan plan, RunSettings asked, int shorterSide) {
-        RunSettings run = plan.withSchedule(asked, shorterSide, TWO_CORES);
+        RunSettings run = plan.withSchedule(asked, shorterSide, TWO_CORES, any -> true);
         return run.image().size() + ", " + run.steps();
     }
 }

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,30 @@ class TrainingWatchTest {
                 .hasValueSatisfying(note -> assertThat(note).contains("mercy", "budget spent", "ADG-425"));
         assertThat(TrainingWatch.noteOf(event(new SiteChanged(MERCY, Participation.JOINED))))
                 .isEmpty();
+    }
+
+    @Test
+    void followsASitesOwnTrainingWithoutANote() {
+        var training = event(new SiteChanged(MERCY, new Participation(ParticipationState.TRAINING, "step 5")));
+
+        watch.see(training);
+        assertThat(watch.sitesInTraining()).isEqualTo(Map.of(MERCY, "step 5"));
+        assertThat(TrainingWatch.noteOf(training)).isEmpty();
+
+        watch.see(event(new SiteChanged(MERCY, Participation.JOINED)));
+        assertThat(watch.sitesInTraining()).isEmpty();
+    }
+
+    @Test
+    void keepsTheDraftsLossApartFromTheDiscriminators() {
+        watch.see(new RunEvent(
+                "generator", Instant.EPOCH, 1, "", new Drafted(3, OptionalDouble.of(0.4), Map.of(MERCY, 2))));
+        assertThat(watch.step()).isOne();
+
+        stepped(MERCY, 2, 1, 0.9);
+        assertThat(watch.draftLosses()).isEqualTo(Map.of(1L, 0.4));
+        assertThat(watch.steps(MERCY)).containsOnlyKeys(2L);
+        assertThat(watch.folds(MERCY)).isEqualTo(3);
     }
 
     @Test

@@ -52,6 +52,8 @@ final class Reports {
                 Map.of("parameters", 1_960_257, "stepsPerSecond", 3.14),
                 "The copy check ran at 1 of 1 site and raised no alarm.",
                 warnings,
+                "Each image is a refined draft.",
+                Map.of(1L, 0.4),
                 Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
                 Map.of("mercy", Map.of()));
         return new RunReport(

@@ -20,6 +20,7 @@ import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.FoldMode;
@@ -134,7 +135,7 @@ final class JoinCommand implements Callable<Integer> {
             workers.requireHealthy();
             for (RunEvent event : events.poll()) {
                 hasStarted |= event.data() instanceof SiteStatus status && status.answers() == 0;
-                if (hasStarted && event.data() instanceof Stepped) {
+                if (hasStarted && (event.data() instanceof Drafted || event.data() instanceof Stepped)) {
                     return Duration.ofNanos(System.nanoTime() - start).toSeconds();
                 }
             }

@@ -20,6 +20,7 @@ import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.EventData.Trained;
 import org.asyndgan.protocol.RunEvent;
@@ -71,7 +72,7 @@ final class Trial {
         while (step < wanted && !workers.isDone()) {
             for (RunEvent event : events.poll()) {
                 lastEvent = System.nanoTime();
-                if (event.data() instanceof Stepped) {
+                if (event.data() instanceof Drafted || event.data() instanceof Stepped) {
                     step = Math.max(step, event.step());
                 } else if (event.data() instanceof Trained trained) {
                     step = run.settings().steps() + trained.step();

@@ -10,6 +10,7 @@ import org.asyndgan.cli.MainOptions;
 import org.asyndgan.cli.RunFlags;
 import org.asyndgan.cli.WarningOption;
 import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.DraftSchedule;
 import org.asyndgan.cli.plan.RunForecast;
 import org.asyndgan.cli.plan.StepTimes;
 import org.asyndgan.cli.progress.LogFile;
@@ -161,6 +162,7 @@ public final class ExperimentCommand implements Runnable {
                     withOptions(experiment.describe(ExperimentSettings::describeBaselines)));
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
             splits.forEach(split -> Comparison.requireMemory(split, sets));
+            screen.note(DraftSchedule.describe(settings.run(), denoisers(settings)));
             screen.note(forecast(settings));
             ScoreTable scores = experiment.run(sets, screen);
             screen.stage("Done: " + out.resolve("report.html"));
@@ -213,7 +215,8 @@ public final class ExperimentCommand implements Runnable {
         }
         if (!flags.isGiven(AUGMENTED)) {
             ExperimentSettings first = splits.get(0);
-            double timesSeen = (double) run.steps() * first.imagesPerStep() / first.realSamples();
+            long steps = run.steps() - (denoisers(first) > 0 ? run.draftSteps() : 0);
+            double timesSeen = (double) steps * first.imagesPerStep() / first.realSamples();
             boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
             splits.replaceAll(split -> split.with(run.with(AUGMENTED, helps)));
         }
@@ -230,12 +233,24 @@ public final class ExperimentCommand implements Runnable {
         return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon);
     }
 
-    private static String forecast(ExperimentSettings settings) {
+    /** The number of the experiment's sites that will train a denoiser. */
+    private int denoisers(ExperimentSettings settings) {
+        if (epsilon.isPresent() || !settings.run().hasDraft()) {
+            return 0;
+        }
+        return (int) settings.summary().sites().stream()
+                .filter(site -> settings.sites().contains(site.name()) && DraftSchedule.allowsDenoiser(site.profile()))
+                .count();
+    }
+
+    private String forecast(ExperimentSettings settings) {
         RunSettings run = settings.run();
-        RunForecast forecast =
-                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1, 1, settings.realSamples());
-        return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
-                + " per GAN and " + RunForecast.time(forecast.uNet(run))
+        int sites = settings.sites().size();
+        int denoisers = denoisers(settings);
+        StepTimes times = StepTimes.measure(denoisers > 0 ? run : run.withoutDraft());
+        RunForecast forecast = new RunForecast(times, sites, denoisers, 1, 1, 1, settings.realSamples());
+        return "Estimated time on one thread: about " + RunForecast.time(forecast.generator(run))
+                + " per generator with its data set, and " + RunForecast.time(forecast.uNet(run))
                 + " per U-Net, for each seed and fold";
     }
 }

@@ -3,6 +3,8 @@ package org.asyndgan.lab.experiment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
@@ -35,8 +37,9 @@ public final class InProcessTraining implements AutoCloseable {
     private final Map<SiteId, CopyCheck> copyChecks;
     private final CentralGenerator central;
     private final InProcessRun loops;
-    private final List<Double> generatorLosses = new ArrayList<>();
-    private final List<Double> discriminatorLosses = new ArrayList<>();
+    private final NavigableMap<Long, Double> draftLosses = new TreeMap<>();
+    private final NavigableMap<Long, Double> generatorLosses = new TreeMap<>();
+    private final NavigableMap<Long, Double> discriminatorLosses = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
     /** Creates an instance that trains the run's networks, without differential privacy. */
@@ -67,13 +70,22 @@ public final class InProcessTraining implements AutoCloseable {
     public List<TrainingSample> finish(ExperimentObserver observer) {
         for (int step = 1; step <= run.steps(); step++) {
             runTo(step);
-            observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
+            observer.progress("steps", step, run.steps(), latestLoss());
         }
         List<SyntheticSample> samples = loops.publishSamples();
         warnings.forEach(observer::note);
         return samples.stream()
                 .map(sample -> sample.toTrainingSample().inEightBits())
                 .toList();
+    }
+
+    private String latestLoss() {
+        if (!generatorLosses.isEmpty()) {
+            return "G " + TextTable.decimal(generatorLosses.lastEntry().getValue(), 3);
+        }
+        return draftLosses.isEmpty()
+                ? ""
+                : "draft " + TextTable.decimal(draftLosses.lastEntry().getValue(), 3);
     }
 
     /** Returns one line per site that has a copy check. It plants test copies, so call it once, after training. */
@@ -98,10 +110,19 @@ public final class InProcessTraining implements AutoCloseable {
         return loops.exchanged();
     }
 
-    /** The loss curves, averaged over sites. The discriminator curve is empty under differential privacy. */
+    /** The loss curves, averaged over sites. The discriminator curve is empty under differential privacy, and the draft's is absent without a draft. */
     List<Curve> losses() {
-        return List.of(
-                Curve.bySteps("generator", generatorLosses), Curve.bySteps("discriminators", discriminatorLosses));
+        List<Curve> curves = new ArrayList<>(
+                List.of(curve("generator", generatorLosses), curve("discriminators", discriminatorLosses)));
+        if (!draftLosses.isEmpty()) {
+            curves.add(curve("draft", draftLosses));
+        }
+        return curves;
+    }
+
+    private static Curve curve(String name, NavigableMap<Long, Double> losses) {
+        return new Curve(name, losses.keySet().stream().map(Long::doubleValue).toList(), List.copyOf(losses.values()))
+                .smoothed();
     }
 
     @Override
@@ -115,14 +136,19 @@ public final class InProcessTraining implements AutoCloseable {
 
         @Override
         public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator state) {
+            long step = record.made().step();
+            if (step <= state.state().draftSteps()) {
+                state.draftLoss().ifPresent(loss -> draftLosses.put(step, loss));
+                return;
+            }
             reports.values().stream()
                     .mapToDouble(SiteReport::adversarialLoss)
                     .average()
-                    .ifPresent(generatorLosses::add);
+                    .ifPresent(loss -> generatorLosses.put(step, loss));
             reports.values().stream()
                     .flatMapToDouble(report -> report.discriminatorLoss().stream())
                     .average()
-                    .ifPresent(discriminatorLosses::add);
+                    .ifPresent(loss -> discriminatorLosses.put(step, loss));
         }
 
         @Override

@@ -7,7 +7,8 @@ import java.util.Map;
  * The data shown on the page, except for series and images. In its JSON form, unknown numbers are null, and timestamps
  * are Unix time in milliseconds.
  *
- * @param state waiting for sites, training, no step, finished, published or scored
+ * @param state waiting for sites, training at the sites, training, no step, finished, published or scored
+ * @param stage what the generator is training; empty before the sites have joined and after the last step
  * @param idleMillis time since the latest record from the generator or a trainer
  * @param scores one map per segmentation network, oldest first, with keys such as {@code dice} and {@code dice.mercy}
  * @param alerts alert messages, most urgent first
@@ -16,6 +17,7 @@ import java.util.Map;
 public record RunSummary(
         String run,
         String state,
+        String stage,
         long step,
         long steps,
         int epoch,
@@ -34,7 +36,7 @@ public record RunSummary(
     /**
      * One row of the sites table.
      *
-     * @param state not joined, active, no answer, finished, absent, suspended, revoked, or a state that the site reported
+     * @param state not joined, active, waiting for the refiner, no answer, finished, absent, suspended, revoked, or a state that the site reported
      * @param reason the site's explanation of its state; may be empty
      * @param idleMillis time since the site joined or last answered
      * @param staleness of the latest folded gradient, in steps

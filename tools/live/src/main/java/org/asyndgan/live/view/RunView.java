@@ -10,9 +10,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.SiteChanged;
@@ -52,6 +54,10 @@ public final class RunView {
     private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isPublished;
+
+    /** Empty until the first sites have joined, because they decide whether the run has a draft. */
+    private OptionalLong draftSteps = OptionalLong.empty();
+
     private double stepsPerSecond = Double.NaN;
     private Optional<Instant> lastStep = Optional.empty();
     private Optional<Instant> lastRecord = Optional.empty();
@@ -91,6 +97,9 @@ public final class RunView {
         } else if (data instanceof Stepped stepped) {
             plot(series, event);
             stepsPerSecond = stepped.stepsPerSecond();
+        } else if (data instanceof Drafted drafted) {
+            plot(series, event);
+            stepsPerSecond = drafted.stepsPerSecond();
         } else if (data instanceof Trained || data instanceof Validated) {
             plot(segmentation, event);
         } else if (data instanceof Scored) {
@@ -127,7 +136,11 @@ public final class RunView {
     public synchronized void record(FoldRecord record, Instant at) {
         seen(at);
         version = record.made();
-        record.members().forEach(change -> site(change.site()).changed(change, at));
+        if (draftSteps.isEmpty() && !record.members().isEmpty()) {
+            boolean hasDenoiser = record.members().stream().anyMatch(FoldRecord.MemberChange::hasDenoiser);
+            draftSteps = OptionalLong.of(hasDenoiser ? run.draftSteps() : 0);
+        }
+        record.members().forEach(change -> site(change.site()).changed(change, isDrafting(), at));
         record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
         record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
         record.batches().forEach(batch -> site(batch.site()).generated(batch, at));
@@ -156,6 +169,7 @@ public final class RunView {
         return new RunSummary(
                 run.name(),
                 state(now),
+                stage(),
                 version.step(),
                 run.steps(),
                 version.epoch(),
@@ -178,6 +192,20 @@ public final class RunView {
         return version.step() >= run.steps();
     }
 
+    private boolean isDrafting() {
+        return version.step() < draftSteps.orElse(0);
+    }
+
+    private String stage() {
+        if (draftSteps.isEmpty() || isFinished()) {
+            return "";
+        }
+        if (isDrafting()) {
+            return "draft, until step " + draftSteps.getAsLong();
+        }
+        return draftSteps.getAsLong() > 0 ? "refiner" : "the paper's generator, without a draft";
+    }
+
     private boolean isStalled(Instant now) {
         return !isFinished()
                 && lastStep.filter(at -> at.plus(OVERDUE).isBefore(now)).isPresent();
@@ -189,6 +217,9 @@ public final class RunView {
         }
         if (isFinished()) {
             return isPublished ? "published" : "finished";
+        }
+        if (lastStep.isEmpty() && sites.values().stream().anyMatch(SiteStatistics::isTraining)) {
+            return "training at the sites";
         }
         if (lastStep.isEmpty() || !warnings(Alerts.Kind.STALL).isEmpty()) {
             return "waiting for sites";

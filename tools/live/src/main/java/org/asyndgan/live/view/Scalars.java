@@ -2,6 +2,7 @@ package org.asyndgan.live.view;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Stepped;
@@ -20,6 +21,10 @@ public record Scalars(long step, Map<String, Double> values) {
     public static Scalars of(RunEvent event) {
         if (event.data() instanceof Stepped stepped) {
             return new Scalars(event.step(), ofStep(stepped));
+        } else if (event.data() instanceof Drafted drafted) {
+            Map<String, Double> values = new TreeMap<>(Map.of("stepsPerSecond", drafted.stepsPerSecond()));
+            drafted.loss().ifPresent(loss -> values.put("draftLoss", loss));
+            return new Scalars(event.step(), values);
         } else if (event.data() instanceof Trained trained) {
             return new Scalars(
                     trained.step(), Map.of("loss", trained.loss(), "stepsPerSecond", trained.stepsPerSecond()));

@@ -31,7 +31,11 @@ final class SiteStatistics {
     private String reason = "";
     private long folded;
 
-    void changed(FoldRecord.MemberChange change, Instant at) {
+    /** A site without a denoiser gets no batch until the draft is finished. */
+    private boolean waitsForRefiner;
+
+    void changed(FoldRecord.MemberChange change, boolean isDrafting, Instant at) {
+        waitsForRefiner = isDrafting && !change.hasDenoiser();
         status = change.status();
         images = Optional.of(change.images());
         privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::description));
@@ -48,8 +52,16 @@ final class SiteStatistics {
         reason = now.reason();
     }
 
+    boolean isTraining() {
+        return absence.equals(Optional.of(ParticipationState.TRAINING.label()));
+    }
+
     void generated(BatchId batch, Instant at) {
         open.put(batch, at);
+        if (waitsForRefiner) {
+            waitsForRefiner = false;
+            lastSeen = Optional.of(at);
+        }
     }
 
     void folded(FoldRecord.Fold fold, Instant at) {
@@ -105,6 +117,9 @@ final class SiteStatistics {
         }
         if (lastSeen.isEmpty()) {
             return absence.orElse("not joined");
+        }
+        if (waitsForRefiner && end.isEmpty()) {
+            return "waiting for the refiner";
         }
         if (lastSeen.get().plus(RunView.OVERDUE).isBefore(end.orElse(now))) {
             return "no answer";

@@ -22,6 +22,9 @@ let segmentation;
 let isRefreshing = false;
 let isStale = false;
 
+/** The kind of series that the user or the address asks for. Until it exists, such as during the draft, another is shown. */
+let wantedSeries = view.series;
+
 /** With more series than this, the chart shows the mean over all sites with a min-max band. */
 const maxSeries = 8;
 
@@ -84,8 +87,9 @@ function showBadge(text, tone) {
 function showRun() {
   find('run-name').textContent = run.run;
   document.title = `${run.run}: step ${run.step} – AsynDGAN live`;
-  const tone = { training: 'good', scored: 'good', published: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
+  const tone = { training: 'good', 'training at the sites': 'good', scored: 'good', published: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
   showBadge(run.state, tone);
+  find('stage').textContent = run.stage && `stage: ${run.stage};`;
   find('age').textContent = run.idleMillis === null ? 'no events yet' : `last event ${duration(run.idleMillis)} ago`;
   find('big-step').textContent = number(run.step) + (run.steps ? ` / ${number(run.steps)}` : '');
   find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} per second` : 'steps';
@@ -146,7 +150,7 @@ function fillKinds() {
       return option;
     }));
   }
-  if (!kinds.includes(view.series) && kinds.length) view.series = kinds[0];
+  if (kinds.length) view.series = kinds.includes(wantedSeries) ? wantedSeries : kinds[0];
   select.value = view.series;
   const names = namesOfKind();
   find('site-label').hidden = names.length <= maxSeries;
@@ -214,7 +218,7 @@ showSmoothing();
 control('axis', 'axis', (input) => input.value, false);
 control('log', 'log', (input) => (input.checked ? '1' : ''), false);
 control('smoothing', 'smoothing', (input) => input.value, false);
-control('series-kind', 'series', (input) => input.value, true);
+control('series-kind', 'series', (input) => (wantedSeries = input.value), true);
 control('series-site', 'site', (input) => input.value, true);
 find('csv').addEventListener('click', () => table && save(`${run.run}-${view.series}.csv`, new Blob([csv(table, selectedSeries().names)], { type: 'text/csv' })));
 find('sites-csv').addEventListener('click', () => save(`${run.run}-sites.csv`, new Blob([sites.csv()], { type: 'text/csv' })));

@@ -1,7 +1,7 @@
 // The table of sites. Rows are reused, so that selection and scrolling survive an update.
 import { duration, element, number } from './format.js';
 
-const tones = { active: 'good', finished: '', 'not joined': '', 'no answer': 'bad', absent: 'bad', suspended: 'bad', revoked: 'bad', quarantined: 'bad', failed: 'bad' };
+const tones = { active: 'good', training: 'good', 'waiting for the refiner': '', finished: '', 'not joined': '', 'no answer': 'bad', absent: 'bad', suspended: 'bad', revoked: 'bad', quarantined: 'bad', failed: 'bad' };
 
 const columns = [
   ['Site', (r) => r.site],

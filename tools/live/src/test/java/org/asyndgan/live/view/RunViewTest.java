@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
+import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.SiteChanged;
@@ -43,6 +45,50 @@ class RunViewTest {
 
     private final RunView view =
             new RunView(RunSettings.DEFAULT.with("steps", 100), List.of(MERCY, new SiteId("st-mary")));
+
+    @Test
+    void showsASitesOwnTrainingWithoutAnAlert() {
+        ofCentre(new SiteChanged(MERCY, new Participation(ParticipationState.TRAINING, "step 5")));
+
+        RunSummary summary = view.summary(START.plusSeconds(3600));
+
+        assertThat(summary.state()).isEqualTo("training at the sites");
+        assertThat(summary.sites().get(0).state()).isEqualTo("training");
+        assertThat(summary.sites().get(0).reason()).isEqualTo("step 5");
+        assertThat(summary.alerts()).isEmpty();
+    }
+
+    @Test
+    void aSiteWithoutADenoiserIsNotSilentDuringTheDraft() {
+        SiteId other = new SiteId("st-mary");
+        Instant later = START.plusSeconds(3600);
+        List<FoldRecord.MemberChange> joined = Stream.of(MERCY, other)
+                .map(site -> new FoldRecord.MemberChange(
+                        site,
+                        FoldRecord.Status.JOINED,
+                        40,
+                        CopyCheckStatus.OFF,
+                        Optional.empty(),
+                        40,
+                        site.equals(MERCY)))
+                .toList();
+        view.record(
+                new FoldRecord(new GeneratorVersion(1, 0), List.of(), List.of(), joined, List.of(), Map.of(), 0),
+                START);
+        view.record(record(15, List.of(fold(0, 1)), List.of()), later);
+        ofCentre(new Drafted(3, OptionalDouble.of(0.4), Map.of(MERCY, 1)));
+
+        RunSummary drafting = view.summary(later);
+        view.record(record(16, List.of(fold(1, 1)), List.of(new BatchId(other, 0))), later);
+        RunSummary refining = view.summary(later);
+
+        assertThat(drafting.stage()).isEqualTo("draft, until step 16");
+        assertThat(drafting.seriesNames()).containsExactlyInAnyOrder("draftLoss", "stepsPerSecond");
+        assertThat(drafting.sites().get(1).state()).isEqualTo("waiting for the refiner");
+        assertThat(drafting.alerts()).isEmpty();
+        assertThat(refining.stage()).isEqualTo("refiner");
+        assertThat(refining.sites().get(1).state()).isEqualTo("active");
+    }
 
     @Test
     void omitsUnknownValues() {

@@ -1,0 +1,49 @@
+package org.asyndgan.generator.algorithm.folding;
+
+import org.asyndgan.generator.algorithm.draft.DraftTraining;
+import org.asyndgan.generator.algorithm.image.DraftStyle;
+import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+
+/** Estimates the generator's memory. For a run in which no site has a denoiser, pass {@link RunSettings#withoutDraft}. */
+public final class GeneratorMemory {
+
+    /** The draft's average and Muon's momentum, and the five vectors of a snapshot. */
+    private static final int DRAFT_VECTORS = 2 + 5;
+
+    private GeneratorMemory() {}
+
+    /** The network, the index of the masks, the draft, and the weights: current, averaged and of open batches. */
+    public static MemoryEstimate ofTraining(RunSettings run, int sites) {
+        boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
+        int staleness = run.allowedStaleness(sites);
+        int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
+        MemoryEstimate adversarial = run.generatorMemory(run.rowsPerPass())
+                .plus(run.generatorNetwork().memoryOfVersions(2 + earlier))
+                .plusImages(MaskLibrary.maxIndexBytes(run, sites));
+        return run.hasDraft() ? adversarial.plus(ofDraft(run, sites)) : adversarial;
+    }
+
+    /** The networks that generate cases after the run. */
+    public static MemoryEstimate ofRendering(RunSettings run) {
+        return run.hasDraft() ? run.generatorMemory(1).plus(draftNetwork(run)) : run.generatorMemory(1);
+    }
+
+    /** One network trains and one samples. The buffer is freed before the pool of drafts fills, and is the larger. */
+    private static MemoryEstimate ofDraft(RunSettings run, int sites) {
+        long pixels = (long) run.draftSize() * run.draftSize();
+        long image = pixels * run.channels() * Float.BYTES;
+        // A sample has a mask, a noisy image and a denoised one. A snapshot copies one kind of image at a time.
+        long buffer = DraftTraining.maxSamples(sites) * (pixels + 3 * image);
+        MemoryEstimate network = draftNetwork(run);
+        return network.plus(network)
+                .plus(DraftStyle.architecture(run).memoryOfVersions(DRAFT_VECTORS))
+                .plusImages(buffer);
+    }
+
+    private static MemoryEstimate draftNetwork(RunSettings run) {
+        return DraftStyle.architecture(run).memory(run.draftBatchShape()[0], run.draftSize(), run.draftSize());
+    }
+}
