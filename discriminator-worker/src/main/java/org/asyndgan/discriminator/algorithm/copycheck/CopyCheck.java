@@ -113,7 +113,7 @@ public final class CopyCheck {
         this.masks = masks;
         this.run = run;
         this.patients = patients;
-        this.channels = index(Frame.ofPatches(run));
+        this.channels = index(ComparedSize.ofPatches(run));
         this.draftChannels = new AtomicReference<>();
         this.threshold = lowestThreshold();
     }
@@ -132,13 +132,13 @@ public final class CopyCheck {
         return channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
     }
 
-    private List<Channel> index(Frame frame) {
+    private List<Channel> index(ComparedSize frame) {
         return viewsByChannel(frame).stream()
                 .map(views -> calibrated(views.get(0).channel(), views))
                 .toList();
     }
 
-    private Collection<List<View>> viewsByChannel(Frame frame) {
+    private Collection<List<View>> viewsByChannel(ComparedSize frame) {
         int channelCount = run.isRgb() ? 1 : run.channels();
         Map<Integer, List<View>> views = new TreeMap<>();
         List<List<String>> ids = masks.idsOfCases();
@@ -168,7 +168,7 @@ public final class CopyCheck {
     }
 
     /** Whether a whole view has enough content for one patch. */
-    private static boolean hasContent(Frame frame, GreyGrid whole) {
+    private static boolean hasContent(ComparedSize frame, GreyGrid whole) {
         return whole.content() * frame.patches() >= MIN_CONTENT;
     }
 
@@ -238,7 +238,7 @@ public final class CopyCheck {
 
     private Optional<Alarm> compare(SyntheticBatch batch) {
         List<Alarm> raised = new ArrayList<>();
-        Frame frame = batch.isDraft() ? Frame.ofDrafts(run) : Frame.ofPatches(run);
+        ComparedSize frame = batch.isDraft() ? ComparedSize.ofDrafts(run) : ComparedSize.ofPatches(run);
         List<TrainingSample> samples =
                 batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
         if (batch.isDraft() && draftChannels.get() == null) {
@@ -299,7 +299,7 @@ public final class CopyCheck {
             FloatTensor image = known(masks.wholeSample(id));
             for (int channel = 0; channel < covered.length; channel++) {
                 GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
-                covered[channel] += hasContent(Frame.ofPatches(run), grid) ? 1 : 0;
+                covered[channel] += hasContent(ComparedSize.ofPatches(run), grid) ? 1 : 0;
                 if (isEnough(covered[channel], masks)) {
                     return false;
                 }
@@ -326,7 +326,7 @@ public final class CopyCheck {
     }
 
     /** Correlates an image with the view of its own mask and with the closest competing views. */
-    private List<Match> matches(FloatTensor image, Frame frame, List<View> among, MaskUse use) {
+    private List<Match> matches(FloatTensor image, ComparedSize frame, List<View> among, MaskUse use) {
         String ownMask = use.mask();
         List<Orientation> orientations = orientations(image, frame, use);
         List<Candidate> candidates = among.stream()
@@ -353,14 +353,14 @@ public final class CopyCheck {
     }
 
     /** Undoes each of the run's symmetries, and the flip that the batch claims, which the centre is free to choose. */
-    private List<Orientation> orientations(FloatTensor image, Frame frame, MaskUse use) {
+    private List<Orientation> orientations(FloatTensor image, ComparedSize frame, MaskUse use) {
         return Stream.concat(symmetries.stream(), Stream.of(new Dihedral(use.flip()).inverse()))
                 .distinct()
                 .map(symmetry -> orientation(GreyGrid.of(symmetry.of(image), 0, 1), frame, frame.place(use, symmetry)))
                 .toList();
     }
 
-    private Orientation orientation(GreyGrid image, Frame frame, Crop place) {
+    private Orientation orientation(GreyGrid image, ComparedSize frame, Crop place) {
         int row = frame.nearestCell(place.top());
         int column = frame.nearestCell(place.left());
         GreyGrid onCells = image.moved(frame.shiftToCell(place.top()), frame.shiftToCell(place.left()));
@@ -504,7 +504,7 @@ public final class CopyCheck {
     /** One channel of the real image of a shared mask. An uncropped image has a single view. */
     private record View(
             String mask,
-            Frame frame,
+            ComparedSize frame,
             int channel,
             int image,
             String patient,

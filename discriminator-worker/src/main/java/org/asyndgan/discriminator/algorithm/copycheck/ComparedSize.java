@@ -11,14 +11,14 @@ import org.asyndgan.protocol.RunSettings;
  * @param size the side of a whole real image, in pixels
  * @param patch the side of a batch's images, at most {@code size}
  */
-record Frame(boolean isDraft, int size, int patch) {
+record ComparedSize(boolean isDraft, int size, int patch) {
 
-    static Frame ofPatches(RunSettings run) {
-        return new Frame(/* isDraft= */ false, run.image().size(), run.patchSize());
+    static ComparedSize ofPatches(RunSettings run) {
+        return new ComparedSize(/* isDraft= */ false, run.image().size(), run.patchSize());
     }
 
-    static Frame ofDrafts(RunSettings run) {
-        return new Frame(/* isDraft= */ true, run.draftSize(), run.draftSize());
+    static ComparedSize ofDrafts(RunSettings run) {
+        return new ComparedSize(/* isDraft= */ true, run.draftSize(), run.draftSize());
     }
 
     boolean isWhole() {

@@ -1,0 +1,308 @@
+package org.asyndgan.generator.algorithm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.fixture.MemorySnapshots;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.Rejection;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.protocol.memory.MemoryLog;
+import org.asyndgan.protocol.port.SiteInbox;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The centre's side of whole runs with a draft. Each scripted site has one true image, with which its perfect denoiser
+ * answers every draft batch. The top rows of that image hold a stripe, which no mask shows.
+ */
+class DraftSimulation {
+
+    private static final int SIDE = 16;
+    private static final int STRIPE = 1 * SIDE + 8;
+    private static final int BACKGROUND = 14 * SIDE + 8;
+    private static final int LESION = 8 * SIDE + 8;
+    private static final LabelMap MASK =
+            LabelMap.generate(SIDE, SIDE, 2, p -> Math.abs(p / SIDE - 8) < 3 && Math.abs(p % SIDE - 8) < 3 ? 1 : 0);
+
+    private RunSettings run = RunSettings.DEFAULT
+            .with(Map.of("steps", 18, "image.size", SIDE, "image.symmetry", "NONE", "generator.realMasks", true))
+            .with(Map.of("draft.steps", 12, "draft.width", 8, "generator.width", 4, "generator.samples", 4));
+
+    private final MemoryLog log = new MemoryLog(Runnable::run);
+    private final List<Site> sites = new ArrayList<>();
+    private final Site bright = new Site("bright", 0.6);
+    private final Site dark = new Site("dark", -0.2);
+    private final List<Runnable> closers = new ArrayList<>();
+    private MemorySnapshots snapshots = new MemorySnapshots();
+    private CentralGenerator generator;
+    private GeneratorLoop loop;
+    private long nanos;
+
+    @AfterEach
+    void closeNetworks() {
+        closers.forEach(Runnable::run);
+    }
+
+    @Test
+    void learnsWhatNoMaskShowsAndKeepsTheStyleOfASiteThatHasLeft() {
+        run = run.with(Map.of("steps", 101, "draft.steps", 100));
+        start(bright, dark);
+        runTo(40);
+        dark.present(new Participation(ParticipationState.LEFT, ""));
+
+        runTo(101);
+
+        for (Site site : sites) {
+            FloatTensor image = render(site, 1).get(0).image();
+            assertThat((double) image.at(LESION)).isCloseTo(site.lesion, within(0.15));
+            assertThat((double) image.at(STRIPE)).isCloseTo(0.3, within(0.25));
+            assertThat((double) image.at(BACKGROUND)).isCloseTo(-0.7, within(0.25));
+        }
+        assertThat(generator.siteShares().get(dark.id).dataset()).isEqualTo(0.5);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FoldMode.class)
+    void endsWithTheDataSetOfItsReplayAfterKillsInEachStage(FoldMode mode) {
+        run = run.with("mode", mode);
+        start(bright, dark);
+        for (int step : List.of(1, 5, 11, 12, 13, 16)) {
+            runTo(step);
+            if (step % 2 == 1) {
+                loop.snapshot();
+            }
+            restart();
+        }
+        runTo(18);
+        List<TrainingSample> killed = render(dark, 2);
+        long checksum = generator.checksum();
+
+        snapshots = new MemorySnapshots();
+        restart();
+
+        assertThat(generator.checksum()).isEqualTo(checksum);
+        assertThat(render(dark, 2))
+                .extracting(TrainingSample::image)
+                .isEqualTo(killed.stream().map(TrainingSample::image).toList());
+        assertThat(RunAudit.of(run, log.generatorEnd(() -> 0)))
+                .extracting(RunAudit::lost, RunAudit::foldedTwice, RunAudit::refused)
+                .containsOnly(0L);
+    }
+
+    @Test
+    void aSiteWithoutADenoiserGetsNoDraftBatchAndBorrowsAStyle() {
+        dark.hasDenoiser = false;
+        start(bright, dark);
+
+        runTo(18);
+
+        assertThat(log.of(dark.id).batches.all()).isNotEmpty().noneMatch(SyntheticBatch::isDraft);
+        assertThat(generator.style(dark.id).draft())
+                .isEqualTo(generator.style(bright.id).draft());
+    }
+
+    @Test
+    void trainsThePapersGeneratorOnPatchesIfNoSiteHasADenoiser() {
+        run = run.with(Map.of("steps", 4, "draft.steps", 2, "image.size", 32, "image.patch", 16));
+        bright.hasDenoiser = false;
+        bright.mask = LabelMap.generate(32, 32, 2, p -> p % 3 / 2);
+        start(bright);
+        runTo(2);
+        loop.snapshot();
+        restart();
+
+        runTo(4);
+
+        assertThat(log.of(bright.id).batches.all())
+                .allSatisfy(batch -> assertThat(batch.images().shape()).isEqualTo(run.batchShape()));
+        assertThat(loop.publishSamples()).isTrue();
+        assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.TRANSPOSED);
+    }
+
+    @Test
+    void aQuorumWithoutADenoiserWaitsForASiteThatStillTrainsItsOwn() {
+        run = run.with("quorum", 1);
+        dark.hasDenoiser = false;
+        dark.join();
+        sites.add(bright);
+        bright.end.present(SiteManifest.stateOnly(bright.id, "s", new Participation(ParticipationState.TRAINING, "")));
+        restart();
+        IntStream.range(0, 5).forEach(turn -> loop.pollOnce());
+        assertThat(generator.members()).isEmpty();
+        assertThat(loop.lacksSites()).isFalse();
+
+        sites.remove(bright);
+        bright.join();
+        runTo(1);
+
+        assertThat(generator.state().isDrafting()).isTrue();
+    }
+
+    @Test
+    void continuesWithoutASilentSiteAndFoldsItsLateAnswer() {
+        run = run.with(Map.of("steps", 41, "draft.steps", 40, "maxStaleness", 6));
+        start(bright, dark);
+        runTo(3);
+        dark.isSilent = true;
+        runTo(25);
+        assertThat(generator.members().get(dark.id).status()).isEqualTo(FoldRecord.Status.ABSENT);
+
+        dark.isSilent = false;
+        runTo(40);
+
+        assertThat(log.journal().all().stream().flatMap(record -> record.folds().stream()))
+                .anyMatch(fold -> fold.batch().site().equals(dark.id) && fold.staleness() > 6);
+    }
+
+    @Test
+    void dropsAnAnswerThatIsNoImage() {
+        dark.error = batch -> batch.id().sequence() == 1 ? 5 : 0;
+        start(bright, dark);
+
+        runTo(18);
+
+        assertThat(log.journal().all().stream().flatMap(record -> record.drops().stream()))
+                .singleElement()
+                .satisfies(drop -> assertThat(drop.why().kind()).isEqualTo(Rejection.Kind.FAULTY));
+    }
+
+    @Test
+    void takesWhatASiteDoesNotKnowFromTheOthers() {
+        dark.lesion = Double.NaN;
+        start(bright, dark);
+
+        runTo(18);
+
+        assertThat((double) generator.style(dark.id).draft().means().get(1)).isCloseTo(bright.lesion, within(0.05));
+        assertThat(render(dark, 1).get(0).image().isFinite()).isTrue();
+        assertThat(log.of(dark.id).batches.all())
+                .allMatch(batch -> batch.images().isFinite());
+    }
+
+    @Test
+    void neighbouringSlicesOfAVolumeDifferLessThanUnrelatedPictures() {
+        run = run.with(Map.of("steps", 2, "draft.steps", 1));
+        start(bright);
+        runTo(2);
+
+        List<TrainingSample> slices = render(bright, 9);
+        FloatTensor unrelated = generator
+                .renderer()
+                .render(CaseMask.of(MASK), generator.style(bright.id), new Seed(2))
+                .get(0)
+                .image();
+
+        // Slices 7 and 8 are sampled in different passes.
+        FloatTensor last = slices.get(8).image();
+        assertThat(last.plus(-1, slices.get(7).image()).norm())
+                .isBetween(1e-3, 0.8 * last.plus(-1, unrelated).norm());
+    }
+
+    private void start(Site... joining) {
+        List.of(joining).forEach(Site::join);
+        restart();
+    }
+
+    private void restart() {
+        Network network = CentralGenerator.network(run);
+        generator = CentralGenerator.of(run, network);
+        closers.addAll(List.of(generator::close, network::close));
+        loop = new GeneratorLoop(
+                generator,
+                sites.stream().map(site -> site.id).toList(),
+                List.of(),
+                log.generatorEnd(() -> Integer.MAX_VALUE),
+                new SnapshotSchedule(snapshots, () -> 0, GeneratorObserver.NONE),
+                () -> nanos,
+                GeneratorObserver.NONE);
+        loop.recover();
+    }
+
+    private void runTo(long step) {
+        for (int turn = 0; generator.version().step() < step; turn++) {
+            assertThat(turn).as("turns at %s", generator.version()).isLessThan(2000);
+            sites.forEach(Site::answer);
+            nanos += loop.pollOnce() == 0 ? 10_000_000_000L : 0;
+        }
+    }
+
+    private List<TrainingSample> render(Site site, int depth) {
+        CaseMask volume = CaseMask.generate(depth, Collections.nCopies(depth, MASK)::get);
+        return generator.renderer().render(volume, generator.style(site.id), new Seed(1));
+    }
+
+    private final class Site {
+
+        final SiteId id;
+        final MemoryLog.SiteEnd end;
+        LabelMap mask = MASK;
+        double lesion;
+        boolean hasDenoiser = true;
+        boolean isSilent;
+        ToDoubleFunction<SyntheticBatch> error = batch -> 0;
+
+        Site(String name, double lesion) {
+            this.id = new SiteId(name);
+            this.end = log.siteEnd(id, () -> Integer.MAX_VALUE);
+            this.lesion = lesion;
+        }
+
+        void join() {
+            sites.add(this);
+            end.share(List.of(new SharedMask(id, "m", mask)), () -> {});
+            present(Participation.JOINED);
+            end.startAt(0);
+        }
+
+        void present(Participation state) {
+            end.present(new SiteManifest(id, "s", state, 1, 1, CopyCheckStatus.OFF, Optional.empty(), hasDenoiser));
+        }
+
+        void answer() {
+            for (SiteInbox.Delivery delivery : isSilent ? List.<SiteInbox.Delivery>of() : end.poll()) {
+                SyntheticBatch batch = ((SiteInbox.Received) delivery).batch();
+                FloatTensor values = FloatTensor.generate(
+                        i -> batch.isDraft()
+                                ? truth(i % MASK.size()) + error.applyAsDouble(batch)
+                                : 1e-3 * batch.images().at(i),
+                        batch.images().shape());
+                var report = new SiteReport(0, 0, 0, 0, 1, 0);
+                end.answer(new SiteGradient(batch.id(), batch.generatedBy(), values, report), delivery.offset() + 1);
+            }
+        }
+
+        private double truth(int pixel) {
+            return MASK.at(pixel) == 1 ? lesion : pixel < 4 * SIDE ? 0.3 : -0.7;
+        }
+    }
+}
