@@ -26,6 +26,7 @@ import org.asyndgan.protocol.RunSettings;
  * @param target label values to score; empty for all except the background
  * @param minObjectSize minimum object size in pixels for the object-level metrics
  * @param epsilon the sites' differential privacy budget, if any
+ * @param isRegrouped whether the patients were divided into artificial sites, which may be too small for a denoiser
  */
 public record ExperimentSettings(
         RunSettings run,
@@ -34,7 +35,8 @@ public record ExperimentSettings(
         List<String> sites,
         List<Integer> target,
         int minObjectSize,
-        Optional<Double> epsilon) {
+        Optional<Double> epsilon,
+        boolean isRegrouped) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
     private static final int U_NET_METHOD = 2;
@@ -73,8 +75,20 @@ public record ExperimentSettings(
         }
     }
 
+    /** Creates the settings for the data's own sites. */
+    public ExperimentSettings(
+            RunSettings run,
+            DatasetFolder data,
+            DatasetSummary summary,
+            List<String> sites,
+            List<Integer> target,
+            int minObjectSize,
+            Optional<Double> epsilon) {
+        this(run, data, summary, sites, target, minObjectSize, epsilon, /* isRegrouped= */ false);
+    }
+
     public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon);
+        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon, isRegrouped);
     }
 
     /** The number of training samples at the selected sites, counting each view of an image. */

@@ -29,15 +29,32 @@ public record VolumeComparison(RunSettings run, List<List<TrainingSample>> synth
 
     private static final int MAX_VOLUMES = 24;
 
-    /** One line with the correlation of neighbouring slices. */
+    /** One line with the correlation of neighbouring slices, and their difference. */
     public String describe() {
         return String.format(
                 Locale.ROOT,
-                "Correlation of neighbouring slices: %.2f in synthetic and %.2f in real volumes; without the air, %.2f and %.2f.",
+                "Correlation of neighbouring slices: %.2f in synthetic and %.2f in real volumes; without the air, %.2f and %.2f."
+                        + " They differ %.2f times as much as real ones.",
                 correlation(synthetic, Float.NEGATIVE_INFINITY),
                 correlation(real, Float.NEGATIVE_INFINITY),
                 correlation(synthetic, BodyMask.TISSUE),
-                correlation(real, BodyMask.TISSUE));
+                correlation(real, BodyMask.TISSUE),
+                difference(synthetic) / difference(real));
+    }
+
+    /** The mean absolute difference between a voxel and the one behind it, averaged over pairs of slices. */
+    static double difference(List<List<TrainingSample>> volumes) {
+        return EvenlySpaced.of(volumes, MAX_VOLUMES).stream()
+                .map(List::copyOf)
+                .flatMap(volume -> IntStream.range(1, volume.size())
+                        .mapToObj(z ->
+                                volume.get(z).image().plus(-1, volume.get(z - 1).image())))
+                .mapToDouble(step -> IntStream.range(0, step.size())
+                        .mapToDouble(i -> Math.abs(step.at(i)))
+                        .average()
+                        .orElse(0))
+                .average()
+                .orElse(0);
     }
 
     /** Pearson's r between voxels above a value and those behind them, averaged over volumes and channels. */

@@ -29,6 +29,7 @@ public final class InProcessRun {
     private final MemoryLog log = new MemoryLog(Runnable::run);
     private final CentralGenerator generator;
     private final GeneratorLoop loop;
+    private final List<String> denoiserVerdicts;
     private final Map<SiteId, SiteLoop> sites = new LinkedHashMap<>();
 
     /**
@@ -42,9 +43,11 @@ public final class InProcessRun {
             List<LocalSite> localSites,
             Map<SiteId, CopyCheck> copyChecks,
             GeneratorObserver observer) {
-        localSites.parallelStream()
+        this.denoiserVerdicts = localSites.parallelStream()
                 .filter(local -> !local.denoiser().isLoaded())
-                .forEach(LocalSite::trainDenoiser);
+                .map(local ->
+                        local.masks().site() + ": " + local.trainDenoiser().description())
+                .toList();
         for (LocalSite local : localSites) {
             SiteDiscriminator discriminator = local.discriminator();
             SiteId site = discriminator.masks().site();
@@ -69,6 +72,11 @@ public final class InProcessRun {
                 generator, sites.keySet(), Set.of(), link, SnapshotSchedule.none(), () -> 0, observer);
         sites.values().forEach(SiteLoop::recover);
         loop.recover();
+    }
+
+    /** Describes the result of each denoiser that the constructor has trained. */
+    public List<String> denoiserVerdicts() {
+        return denoiserVerdicts;
     }
 
     private static SiteObserver checking(LocalSite site, CopyCheck check) {

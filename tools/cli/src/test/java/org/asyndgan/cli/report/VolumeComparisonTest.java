@@ -24,6 +24,8 @@ class VolumeComparisonTest {
         // With the air: (2 - 1/4) / (3 - 1/4).
         assertThat(VolumeComparison.correlation(volumes, -2)).isCloseTo(7.0 / 11, within(1e-6));
         assertThat(VolumeComparison.correlation(volumes, -0.5f)).isCloseTo(-1, within(1e-6));
+        // Two of the four voxels change by 1.
+        assertThat(VolumeComparison.difference(volumes)).isEqualTo(0.5);
     }
 
     @Test

@@ -101,7 +101,9 @@ public final class ExperimentCommand implements Runnable {
     @Option(
             names = "--sites-by-lesion-size",
             paramLabel = "N",
-            description = "Regroups the training patients into N equal sites by lesion size, as in the paper.")
+            description =
+                    "Regroups the training patients into N equal sites by lesion size, as in the paper."
+                            + " These sites train a denoiser even if they have only 2 patients, instead of the 5 that a real site needs.")
     private Optional<Integer> sizeGroups = Optional.empty();
 
     @Option(names = "--tuning", description = "Evaluates on a fifth of the training patients, not on the test set.")
@@ -227,7 +229,8 @@ public final class ExperimentCommand implements Runnable {
         files.sites().forEach(Comparison::requireDisjointPatients);
         DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
         DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
-        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon);
+        return new ExperimentSettings(
+                run, groups, ofGroups, sites, target, minObjectSize, epsilon, /* isRegrouped= */ true);
     }
 
     private static String forecast(ExperimentSettings settings) {

@@ -118,6 +118,7 @@ public final class Gaussians {
         Network generator = GENERATOR.open(weights.at("generator").value());
         try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
+                    .flatMap(List::stream)
                     .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))
                     .toArray();

@@ -63,17 +63,27 @@ public final class InProcessTraining implements AutoCloseable {
         loops.runTo(step);
     }
 
-    /** Trains to the last step and returns the synthetic data set, quantised to 8 bits. */
-    public List<TrainingSample> finish(ExperimentObserver observer) {
+    /** Trains to the last step and returns the slices of each synthetic case, quantised to 8 bits. */
+    public List<List<TrainingSample>> finish(ExperimentObserver observer) {
         for (int step = 1; step <= run.steps(); step++) {
             runTo(step);
             observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
         }
         List<SyntheticSample> samples = loops.publishSamples();
         warnings.forEach(observer::note);
-        return samples.stream()
-                .map(sample -> sample.toTrainingSample().inEightBits())
-                .toList();
+        List<List<TrainingSample>> cases = new ArrayList<>();
+        for (SyntheticSample sample : samples) {
+            if (sample.slice() == 0) {
+                cases.add(new ArrayList<>());
+            }
+            cases.get(cases.size() - 1).add(sample.toTrainingSample().inEightBits());
+        }
+        return cases;
+    }
+
+    /** Returns one line per site on the training and the check of its denoiser; none in a run without a draft. */
+    List<String> denoiserVerdicts() {
+        return run.hasDraft() ? loops.denoiserVerdicts() : List.of();
     }
 
     /** Returns one line per site that has a copy check. It plants test copies, so call it once, after training. */

@@ -8,8 +8,10 @@ import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.ContactSheet;
+import org.asyndgan.cli.report.VolumeComparison;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -17,6 +19,7 @@ import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
@@ -44,6 +47,9 @@ final class SyntheticSources {
     private static final int PRIVACY_BATCH = 8;
     private static final double PRIVACY_DELTA = 1e-5;
 
+    /** The paper's ten sites have three or four patients each. */
+    private static final DenoiserGuard SMALL_SITE_GUARD = new DenoiserGuard(2, /* restrainsTraining= */ true);
+
     private final ExperimentSettings settings;
     private final RunSettings run;
     private final ResultFolder folder;
@@ -68,10 +74,21 @@ final class SyntheticSources {
         try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN)
                 ? pooledGan()
                 : asyndgan(gan.equals(TrainingSet.DRAFT) ? withoutRefiner() : run)) {
-            List<TrainingSample> samples = training.finish(observer);
+            training.denoiserVerdicts().forEach(observer::note);
+            List<List<TrainingSample>> cases = training.finish(observer);
+            List<TrainingSample> samples = cases.stream().flatMap(List::stream).toList();
+            if (cases.size() < samples.size()) {
+                observer.note(new VolumeComparison(run, cases, realVolumes()).describe());
+            }
             training.copyCheckResults().forEach(observer::note);
             return store(gan, samples, training.losses(), training.exchanged(), observer);
         }
+    }
+
+    private List<List<TrainingSample>> realVolumes() {
+        return LazyList.concat(settings.siteFolders().stream()
+                .map(site -> load(site).caseSamples(Split.TRAIN, run.image().sliceSpacing()))
+                .toList());
     }
 
     private StoredCase[] store(
@@ -140,7 +157,8 @@ final class SyntheticSources {
                 .map(epsilon -> DpSgdSettings.plan(
                         images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
                 .map(training -> PrivacyAccount.planned(training, secret));
-        return LocalSite.of(run, images, secret, account);
+        LocalSite site = LocalSite.of(run, images, secret, account);
+        return settings.isRegrouped() ? site.with(site.denoiserPlan().with(SMALL_SITE_GUARD)) : site;
     }
 
     private SiteDataset load(SiteFolder site) {
