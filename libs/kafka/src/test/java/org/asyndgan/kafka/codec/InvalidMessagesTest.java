@@ -128,6 +128,7 @@ class InvalidMessagesTest {
                         List.of(new ShareField(1.0, 1.0, 1.0, 1.0)),
                         0,
                         0,
+                        0,
                         null,
                         null,
                         List.of(),

@@ -29,7 +29,7 @@ public record RunForecast(
     private static final double DRAFT_OVERHEAD = 1.4;
 
     /** A denoiser's time grows with this power of its width: less than 2, because wide convolutions are more efficient. */
-    private static final double WIDTH_EXPONENT = 1.6;
+    private static final double WIDTH_EXPONENT = 1.4;
 
     /** Overhead factor for augmentation and evaluation. */
     private static final double U_NET_OVERHEAD = 1.2;
