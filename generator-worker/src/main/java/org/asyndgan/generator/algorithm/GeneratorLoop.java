@@ -376,6 +376,11 @@ public final class GeneratorLoop {
         return planner.lacksSites();
     }
 
+    /** Whether the run {@link #lacksSites} because none with a denoiser is left. */
+    public boolean lacksDenoisers() {
+        return planner.lacksDenoisers();
+    }
+
     public Map<SiteId, SiteShare> siteShares() {
         return generator.siteShares();
     }

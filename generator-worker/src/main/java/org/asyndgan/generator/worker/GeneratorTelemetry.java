@@ -207,6 +207,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
 
     /** Returns why the run cannot continue, or an empty string if it can. */
     private static String stallOf(GeneratorLoop loop, Set<SiteId> missing) {
+        if (loop.lacksDenoisers()) {
+            return "The run is stalled: its images come from a draft, but no site with a denoiser takes part any longer."
+                    + " Ask such a site to approve or resume, or start a new run with the others. ("
+                    + ErrorCode.RUN_STALLED + ")";
+        }
         if (loop.lacksSites() && loop.isFinished()) {
             return "The data set is not published: every site that the generator has learnt has withdrawn, has an"
                     + " unresolved copy alarm or is excluded. Ask the sites to approve or resume, or stop the"

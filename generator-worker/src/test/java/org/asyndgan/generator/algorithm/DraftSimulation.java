@@ -31,6 +31,7 @@ import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.memory.MemoryLog;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The centre's side of whole runs with a draft. Each scripted site has one true image, with which its perfect denoiser
@@ -75,12 +77,12 @@ class DraftSimulation {
 
     @Test
     void learnsWhatNoMaskShowsAndKeepsTheStyleOfASiteThatHasLeft() {
-        run = run.with(Map.of("steps", 101, "draft.steps", 100));
+        run = run.with(Map.of("steps", 81, "draft.steps", 80));
         start(bright, dark);
         runTo(40);
         dark.present(new Participation(ParticipationState.LEFT, ""));
 
-        runTo(101);
+        runTo(81);
 
         for (Site site : sites) {
             FloatTensor image = render(site, 1).get(0).image();
@@ -182,6 +184,66 @@ class DraftSimulation {
 
         assertThat(log.journal().all().stream().flatMap(record -> record.folds().stream()))
                 .anyMatch(fold -> fold.batch().site().equals(dark.id) && fold.staleness() > 6);
+    }
+
+    @Test
+    void beginsWithAQuorumThatIncludesASiteWithoutADenoiser() {
+        run = run.with("quorum", 2);
+        dark.hasDenoiser = false;
+        Site silent = new Site("silent", 0);
+        silent.isSilent = true;
+        sites.add(silent);
+        start(bright, dark);
+
+        runTo(18);
+
+        assertThat(generator.members()).containsOnlyKeys(bright.id, dark.id);
+    }
+
+    @Test
+    void stopsWaitingForTheDeadlineOfADeadSiteInSyncMode() {
+        run = run.with(Map.of("mode", FoldMode.SYNC, "deadline", 5, "maxStaleness", 2));
+        start(bright, dark);
+        runTo(2);
+        dark.isSilent = true;
+
+        runTo(8);
+
+        assertThat(generator.members().get(dark.id).status()).isEqualTo(FoldRecord.Status.ABSENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 14, 18})
+    void neverUsesTheStyleOfTheOnlyDenoiserAfterItsSiteHasWithdrawn(int step) {
+        dark.hasDenoiser = false;
+        start(bright, dark);
+        runTo(step);
+        bright.present(new Participation(ParticipationState.DECLINED, ""));
+        loop.pollOnce();
+        long batches = log.of(dark.id).batches.end();
+
+        for (int turn = 0; turn < 10; turn++) {
+            dark.answer();
+            loop.pollOnce();
+        }
+
+        assertThat(loop.lacksDenoisers()).isTrue();
+        assertThat(loop.canPublish()).isFalse();
+        assertThat(log.of(dark.id).batches.end()).isEqualTo(batches);
+    }
+
+    @Test
+    void doesNotSuspendASiteThatGivesUpItsDenoiser() {
+        run = run.with(Map.of("maxStaleness", 60, "steps", 42, "draft.steps", 40));
+        start(bright, dark);
+        runTo(3);
+        assertThat(generator.openOf(dark.id)).hasSizeGreaterThan(5);
+        dark.hasDenoiser = false;
+        dark.present(Participation.JOINED);
+
+        runTo(8);
+
+        assertThat(generator.members().get(dark.id).status()).isEqualTo(FoldRecord.Status.JOINED);
     }
 
     @Test
@@ -291,6 +353,10 @@ class DraftSimulation {
         void answer() {
             for (SiteInbox.Delivery delivery : isSilent ? List.<SiteInbox.Delivery>of() : end.poll()) {
                 SyntheticBatch batch = ((SiteInbox.Received) delivery).batch();
+                if (batch.isDraft() && !hasDenoiser) {
+                    end.answer(new SiteRefusal(batch.id(), "is a draft batch"), delivery.offset() + 1);
+                    continue;
+                }
                 FloatTensor values = FloatTensor.generate(
                         i -> batch.isDraft()
                                 ? truth(i % MASK.size()) + error.applyAsDouble(batch)

@@ -372,7 +372,7 @@ public final class CentralGenerator implements AutoCloseable {
         createNetworks();
         styles.clear();
         adversarial.restore(new Snapshot<>(saved.earlierSteps(), snapshot.tensors()), state);
-        drafts.ifPresent(own -> {
+        drafts.filter(own -> saved.draftOrNull() != null).ifPresent(own -> {
             own.training.restore(saved.draftOrNull(), snapshot::tensor);
             own.isSamplerCurrent = false;
         });

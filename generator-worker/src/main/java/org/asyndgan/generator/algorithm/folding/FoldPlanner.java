@@ -119,9 +119,9 @@ public final class FoldPlanner {
         if (generator.members().isEmpty() && changes.size() < sitesNeededToBegin(changes)) {
             return Optional.empty();
         }
-        boolean hasData = missingSites().isEmpty();
-        long needed = sitesNeeded(isDeadlineOver);
         RunState state = generator.state().with(changes);
+        boolean hasData = missingSites().isEmpty() && !state.hasLostDraft(run.weighting());
+        long needed = sitesNeeded(isDeadlineOver);
         answers.retainJoined(state);
         List<PendingAnswers.Waiting> due = hasData && answers.sitesWithGradient() >= needed
                 ? answers.drainGradients(policy.maxFolds(state))
@@ -223,8 +223,17 @@ public final class FoldPlanner {
         return membership.missingMajority(generator.isFinished() ? Status::allowsUse : Status.JOINED::equals);
     }
 
+    /** Whether the draft cannot be learnt or used, because no site with a denoiser takes part any longer. */
+    public boolean lacksDenoisers() {
+        RunState state = generator.state();
+        return state.isDrafting() ? membership.joinedOrPreparing() == 0 : state.hasLostDraft(run.weighting());
+    }
+
     /** Whether too few sites are joined or about to join for the next step, or none is left for the data set. */
     public boolean lacksSites() {
+        if (lacksDenoisers()) {
+            return true;
+        }
         if (generator.isFinished()) {
             return generator.state().learnt(run.weighting()).isEmpty();
         }

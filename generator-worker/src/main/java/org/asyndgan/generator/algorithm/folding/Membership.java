@@ -212,6 +212,9 @@ final class Membership {
         }
         return invited.stream()
                 .filter(this::mayTakePart)
+                // A site that has not joined may never have a denoiser.
+                .filter(site ->
+                        !generator.state().isDrafting() || generator.members().containsKey(site))
                 .limit(generator.run().quorum())
                 .count();
     }

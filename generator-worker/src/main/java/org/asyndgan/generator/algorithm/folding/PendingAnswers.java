@@ -68,7 +68,13 @@ final class PendingAnswers {
         } else if (answer instanceof SiteRefusal refusal && !closed.isEmpty()) {
             Rejection why = new Rejection(Kind.REFUSED, "is a refusal: the batch " + refusal.reason());
             closed.forEach(batch -> drop(batch, offset, why));
-            budgets.fault(site, Source.ANSWERS, offset, why);
+            if (closed.stream().allMatch(generator.state()::isDraft)) {
+                // A site that has given up its denoiser refuses all open draft batches in a row.
+                budgets.reject(site, Source.ANSWERS, offset, why);
+                budgets.count(site, Source.ANSWERS, offset);
+            } else {
+                budgets.fault(site, Source.ANSWERS, offset, why);
+            }
         } else {
             budgets.reject(site, Source.ANSWERS, offset, new Rejection(Kind.NOT_OPEN, "does not answer an open batch"));
             budgets.count(site, Source.ANSWERS, offset);
@@ -156,7 +162,12 @@ final class PendingAnswers {
 
     /** Whether the site has an unanswered batch beyond the staleness limit. */
     boolean hasStaleBatch(SiteId site) {
-        return !unanswered(site).stream().allMatch(generator::canFold);
+        RunState state = generator.state();
+        long oldestInTime =
+                state.version().step() - run.allowedStaleness(state.members().size());
+        // A draft batch can be folded at any age, but the run must not wait for it at every step.
+        return unanswered(site).stream()
+                .anyMatch(batch -> !generator.canFold(batch) || state.generatedAt(batch) < oldestInTime);
     }
 
     /** Adopts the statuses of the next record, and drops the gradients of sites that are not active in it. */

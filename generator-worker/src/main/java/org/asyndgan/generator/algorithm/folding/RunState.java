@@ -129,7 +129,25 @@ public record RunState(
 
     /** Returns the share π_j of each active site. The shares sum to 1. */
     Map<SiteId, Double> shares(SiteWeighting weighting) {
-        return shares(weighting, this::isActive);
+        return inStage(shares(weighting, this::isActive));
+    }
+
+    /** The draft uses the square roots of the shares, because a small site needs as many rounds per image as a large one. */
+    private Map<SiteId, Double> inStage(Map<SiteId, Double> shares) {
+        if (!isDrafting()) {
+            return shares;
+        }
+        double total = shares.values().stream().mapToDouble(Math::sqrt).sum();
+        Map<SiteId, Double> roots = new TreeMap<>(shares);
+        roots.replaceAll((site, share) -> Math.sqrt(share) / total);
+        return roots;
+    }
+
+    /** Whether the draft is finished, but every site that it has learnt from has withdrawn or is excluded. */
+    boolean hasLostDraft(SiteWeighting weighting) {
+        return draftSteps > 0
+                && version.step() >= draftSteps
+                && learntByDraft(weighting).isEmpty();
     }
 
     private Map<SiteId, Double> shares(SiteWeighting weighting, Predicate<SiteId> isCounted) {
@@ -142,11 +160,11 @@ public record RunState(
 
     /** Returns π_j among the sites with a denoiser whose answers may be used, whether they are present or not. */
     Map<SiteId, Double> draftShares(SiteWeighting weighting) {
-        return shares(
+        return inStage(shares(
                 weighting,
                 site -> members.get(site).status().allowsUse()
                         && (members.get(site).hasDenoiser()
-                                || members.get(site).draft().gradients() > 0));
+                                || members.get(site).draft().gradients() > 0)));
     }
 
     /** Returns π_j among the sites that the generator has learnt, from their denoiser or their discriminator. */
@@ -191,7 +209,7 @@ public record RunState(
         double gradients = sum(this::contribution, Contribution::gradients);
         double weight = sum(this::contribution, Contribution::weight);
         Map<SiteId, SiteShare> all = new TreeMap<>();
-        shares(run.weighting(), site -> true).forEach((site, planned) -> {
+        inStage(shares(run.weighting(), site -> true)).forEach((site, planned) -> {
             Contribution own = contribution(members.get(site));
             double clipped = weight == 0 ? 0 : own.weight() / weight;
             double actual = run.mode() == FoldMode.SYNC ? clipped : own.gradients() / Math.max(1, gradients);
