@@ -105,6 +105,8 @@ final class JoinCommand implements Callable<Integer> {
                         CtPhantom.SLICE_MM,
                         "image.plane",
                         Plane.AXIAL));
+        // The time to join includes the check of a minimal denoiser, but not the minutes of a real training.
+        run = run.with(Map.of("draft.steps", 1, "draft.width", 4));
         RunFolder folder = RunFolder.create(root, run.name());
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 var workers = new ManagedWorkers(stack, run, root.resolve("data"), folder, Map.of(), JAVA);

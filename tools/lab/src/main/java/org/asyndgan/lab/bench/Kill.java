@@ -10,7 +10,8 @@ import org.asyndgan.cli.run.ManagedWorkers;
 /**
  * One interruption of a worker or of the broker.
  *
- * @param step the step at which to kill; the trainer's steps are numbered after the generator's
+ * @param step the step at which to kill; the trainer's steps are numbered after the generator's, and
+ *     {@link #DENOISER} stands for the victim's local training
  * @param delay time to wait after that step, so that kills hit every phase of a step
  * @param isGraceful whether to send SIGTERM instead of SIGKILL, so the worker saves a snapshot for later recoveries
  */
@@ -18,8 +19,13 @@ record Kill(String victim, long step, Duration delay, boolean isGraceful) {
 
     static final String BROKER = "broker";
 
+    /** In place of a step: as soon as the victim, a site, has taken a step of its denoiser's training. */
+    static final long DENOISER = 0;
+
     /** The number of final steps in which no kill is scheduled, so that the target is still running when killed. */
     static final int QUIET_STEPS = 60;
+
+    static final int MIN_COUNT = 3;
 
     private static final int MAX_DELAY_MILLIS = 100;
 
@@ -31,14 +37,20 @@ record Kill(String victim, long step, Duration delay, boolean isGraceful) {
         return new Kill(victim, step, Duration.ZERO, true);
     }
 
-    /** Samples at least 2 kills in step order. One in six is graceful, and the last two hit the trainer. */
+    /**
+     * Samples at least {@link #MIN_COUNT} kills in step order. One in six is graceful. The first hits a site while it trains
+     * its denoiser, and the last two hit the trainer.
+     */
     static List<Kill> sample(SplittableRandom random, int count, long steps) {
         List<String> victims = new ArrayList<>(List.of(BROKER));
         victims.addAll(Collections.nCopies(5, ManagedWorkers.GENERATOR));
         TinyRun.SITES.forEach(site -> victims.addAll(Collections.nCopies(3, "site-" + site)));
         List<Kill> kills = new ArrayList<>();
-        for (long step :
-                random.longs(count - 2L, 1, steps - QUIET_STEPS).sorted().toArray()) {
+        String site = "site-" + TinyRun.SITES.get(random.nextInt(TinyRun.SITES.size()));
+        kills.add(new Kill(site, DENOISER, Duration.ZERO, random.nextBoolean()));
+        for (long step : random.longs((long) count - MIN_COUNT, 1, steps - QUIET_STEPS)
+                .sorted()
+                .toArray()) {
             String victim = victims.get(random.nextInt(victims.size()));
             kills.add(new Kill(
                     victim, step, Duration.ofMillis(random.nextInt(MAX_DELAY_MILLIS)), random.nextInt(6) == 0));

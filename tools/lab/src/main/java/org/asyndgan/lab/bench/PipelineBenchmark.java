@@ -60,10 +60,11 @@ public class PipelineBenchmark {
         training.fold();
     }
 
-    /** Returns the settings of a run that lasts longer than any measurement. */
+    /** Returns the settings of a run that lasts longer than any measurement, and whose draft ends in the warm-up. */
     RunSettings run(FoldMode mode) {
         RunSettings demo = DemoCommand.DEFAULTS
                 .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000))
+                .with(Map.of("draft.steps", 1, "draft.siteSteps", 1))
                 .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"));
         if (networks == Networks.DEMO) {
             return demo;

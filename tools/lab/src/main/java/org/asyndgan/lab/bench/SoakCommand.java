@@ -56,9 +56,10 @@ public final class SoakCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (kills < 2 * modes.size() || stepsPerKill < 1) {
+        if (kills < Kill.MIN_COUNT * modes.size() || stepsPerKill < 1) {
             throw new ParameterException(
-                    command.commandLine(), "A soak test needs at least 2 kills per mode and 1 step per kill.");
+                    command.commandLine(),
+                    "A soak test needs at least " + Kill.MIN_COUNT + " kills per mode and 1 step per kill.");
         }
         LogFile.anywhere();
         Path folder = runs.toAbsolutePath().resolve(RunFolder.freeName(runs, "soak-" + seed));

@@ -12,7 +12,8 @@ import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 
 /**
- * A run that finishes in seconds, using two sites with generated test images and the smallest networks.
+ * A run that finishes in seconds, using two sites with generated test images and the smallest networks. Each site has
+ * enough patients for a denoiser, so the first sixth of the steps trains the draft network.
  *
  * @param root folder for images and runs
  * @param properties worker properties, keyed by full name, such as {@code asyndgan.engine.backend}
@@ -25,9 +26,13 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
     static final List<String> SITES = List.of("east", "west");
     static final long SEGMENTATION_STEPS = 300;
 
+    /** Long enough to be killed in, and with a baseline and one probe of the stopping rule. */
+    static final long DENOISER_STEPS = 150;
+
     static TinyRun of(Path root, String name, FoldMode mode, long steps, Map<String, String> properties) {
         RunSettings settings = RunSettings.DEFAULT
                 .with(Map.of("name", name, "mode", mode, "steps", steps, "batchSize", 2, "image.size", 16))
+                .with(Map.of("draft.width", 4, "draft.siteSteps", DENOISER_STEPS))
                 .with(Map.of("generator.width", 4, "generator.blocks", 1, "generator.dropout", 0.5))
                 .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
                 .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))

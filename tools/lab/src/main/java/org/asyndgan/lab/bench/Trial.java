@@ -1,6 +1,7 @@
 package org.asyndgan.lab.bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.asyndgan.base.CodedException;
@@ -27,6 +29,9 @@ import org.asyndgan.runtime.StopSignal;
 
 /** One run during which workers are killed, followed by an audit and a replay of its journal. */
 final class Trial {
+
+    /** What each process of a site logs after its first step of the denoiser's training. */
+    static final String TRAINING = "Training denoiserStep=";
 
     private static final Duration MAX_STALL = Duration.ofMinutes(5);
     private static final Pattern REPLAYED = Pattern.compile("Started .*replayed=(\\d+)");
@@ -56,19 +61,34 @@ final class Trial {
             Trial trial = new Trial(stack, run, workers, stop);
             workers.startAll();
             for (Kill kill : plan) {
-                trial.awaitStep(kill.step(), events);
+                trial.await(() -> trial.isDue(kill), events);
                 stop.await(kill.delay());
                 trial.strike(kill);
             }
-            trial.awaitStep(Long.MAX_VALUE, events);
+            trial.await(() -> false, events);
             return trial.result();
         }
     }
 
-    /** Waits until the given step is reached or all workers have finished. */
-    private void awaitStep(long wanted, RunTail<RunEvent> events) {
+    private boolean isDue(Kill kill) {
+        if (kill.step() == Kill.DENOISER && step == 0) {
+            return logOf(kill.victim()).contains(TRAINING);
+        }
+        return step >= kill.step();
+    }
+
+    private String logOf(String role) {
+        try {
+            return Files.readString(run.folder().log(role));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until the condition holds or all workers have finished. */
+    private void await(BooleanSupplier condition, RunTail<RunEvent> events) {
         long lastEvent = System.nanoTime();
-        while (step < wanted && !workers.isDone()) {
+        while (!condition.getAsBoolean() && !workers.isDone()) {
             for (RunEvent event : events.poll()) {
                 lastEvent = System.nanoTime();
                 if (event.data() instanceof Stepped) {
@@ -77,7 +97,8 @@ final class Trial {
                     step = run.settings().steps() + trained.step();
                 }
             }
-            if (step > 0 && step < run.settings().steps()) {
+            // The buffer of draft answers grows by design.
+            if (step > run.settings().draftSteps() && step < run.settings().steps()) {
                 workers.roles().forEach(role -> memory.sample(role, workers.pid(role)));
             }
             workers.requireHealthy();
@@ -114,7 +135,7 @@ final class Trial {
     private TrialResult result() throws IOException {
         LongSummaryStatistics replays = new LongSummaryStatistics();
         for (String role : workers.roles()) {
-            REPLAYED.matcher(Files.readString(run.folder().log(role)))
+            REPLAYED.matcher(logOf(role))
                     .results()
                     .skip(1)
                     .forEach(start -> replays.accept(Long.parseLong(start.group(1))));

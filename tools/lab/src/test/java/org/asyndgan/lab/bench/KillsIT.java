@@ -3,6 +3,7 @@ package org.asyndgan.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +19,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class KillsIT {
 
-    private static final long STEPS = 90;
+    private static final long STEPS = 120;
+    private static final long DRAFT_STEPS = 40;
 
-    /** Each SIGTERM leaves a snapshot, from which the SIGKILL after it recovers. */
+    /** Kills in every stage. Each SIGTERM leaves a snapshot, from which the SIGKILL after it recovers. */
     private static final List<Kill> KILLS = List.of(
+            Kill.sigterm("site-west", Kill.DENOISER),
             Kill.sigterm(ManagedWorkers.GENERATOR, 5),
             Kill.sigterm("site-east", 5),
             Kill.sigkill(ManagedWorkers.GENERATOR, 20),
-            Kill.sigkill("site-east", 30),
-            Kill.sigkill("site-west", 30),
+            Kill.sigkill("site-west", 20),
+            Kill.sigkill(ManagedWorkers.GENERATOR, DRAFT_STEPS + 10),
+            Kill.sigkill("site-east", DRAFT_STEPS + 20),
+            Kill.sigkill("site-west", DRAFT_STEPS + 20),
             Kill.sigterm(ManagedWorkers.SEGMENTER, STEPS + 1),
             Kill.sigkill(ManagedWorkers.SEGMENTER, STEPS + 100));
 
@@ -35,13 +40,17 @@ class KillsIT {
 
     @Test
     void everyGradientIsFoldedOnceAndTheWeightsMatchAnUninterruptedRun() throws IOException {
-        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS, Map.of());
+        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS, Map.of()).with("draft.steps", DRAFT_STEPS);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
             TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());
             TrialResult quiet = Trial.run(stack, run.with("name", "quiet"), List.of(), new StopSignal());
 
             assertThat(List.of(quiet, killed)).allMatch(TrialResult::hasPassed);
             assertThat(killed.audit().folds()).isEqualTo(2 * STEPS);
+            assertThat(Files.readString(run.folder().log("site-west")))
+                    .as("the denoiser's training was interrupted")
+                    .containsSubsequence(Trial.TRAINING + "1 ", "Stopped", "Trained used=1")
+                    .containsOnlyOnce(Trial.TRAINING + "1 ");
             assertThat(killed.recoveries()).isPositive();
             assertThat(killed.replayed()).isPositive();
             assertThat(killed.hashes()).isEqualTo(quiet.hashes());

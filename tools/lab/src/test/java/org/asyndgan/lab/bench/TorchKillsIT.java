@@ -14,18 +14,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills in async mode, of workers on libtorch, whose weights lie outside the JVM. */
+/** Kills in every stage in async mode, of workers on libtorch, whose weights lie outside the JVM. */
 @Tag("long")
 class TorchKillsIT {
 
-    private static final long STEPS = 120;
+    private static final long STEPS = 130;
+    private static final long DRAFT_STEPS = 30;
 
     /** With both sites down the run cannot end before one of them has recovered. */
     private static final List<Kill> KILLS = List.of(
+            Kill.sigkill("site-east", Kill.DENOISER),
             Kill.sigterm(ManagedWorkers.GENERATOR, 5),
-            Kill.sigkill(ManagedWorkers.GENERATOR, 25),
-            Kill.sigkill("site-east", 45),
-            Kill.sigkill("site-west", 45));
+            Kill.sigkill(ManagedWorkers.GENERATOR, 15),
+            Kill.sigkill(ManagedWorkers.GENERATOR, DRAFT_STEPS + 10),
+            Kill.sigkill("site-east", DRAFT_STEPS + 25),
+            Kill.sigkill("site-west", DRAFT_STEPS + 25));
 
     @TempDir
     Path root;
@@ -33,6 +36,7 @@ class TorchKillsIT {
     @Test
     void theRunEndsAndReplaysToTheSameWeights() throws IOException {
         TinyRun run = TinyRun.of(root, "torch", FoldMode.ASYNC, STEPS, Map.of("asyndgan.engine.backend", "torch"))
+                .with("draft.steps", DRAFT_STEPS)
                 .with("segmentation.steps", 20);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
             TrialResult result = Trial.run(stack, run, KILLS, new StopSignal());
