@@ -101,6 +101,38 @@ class InvalidMessagesTest {
         batch.refuses("images.shape", List.of(-1, -1, 16, 16), "requires [1, 1, 16, 16]");
     }
 
+    /** A draft batch has eight images, whatever the run's batch size. */
+    @Test
+    void draftBatches() {
+        var message = new BatchMessage(
+                2L,
+                new VersionField(1, 4L),
+                Collections.nCopies(8, new MaskUseField("m", 3, 0, 0)),
+                draftTensor(),
+                List.of(0, 1, 2, 3, 4, 5, 6, 11));
+        var batch = new Sample(TOPICS.synthetic(MERCY), message);
+
+        batch.refuses("noise", Collections.nCopies(8, 12), "Noise level 12 is out of range");
+        batch.refuses("noise", Collections.nCopies(8, -1), "Noise level -1 is out of range");
+        batch.refuses("noise", List.of(0), "1 noise levels for 8 masks");
+        batch.refuses("noise", List.of(), "shape [8, 1, 16, 16], but the run requires [1, 1, 16, 16]");
+        batch.refuses("images", tensor(1, 1, 16, 16), "shape [1, 1, 16, 16], but the run requires [8, 1, 16, 16]");
+        batch.refuses("images.shape", List.of(8, 1, 8, 32), "requires [8, 1, 16, 16]");
+        batch.refuses("images.data", ByteBuffer.allocate(256), "there are 256 bytes for 2048 elements");
+    }
+
+    @Test
+    void answersToDraftBatches() {
+        var gradient = new GradientField(new VersionField(1, 4L), draftTensor(), null, 0.0, null, 0.5, 0L, 10L);
+        var answer = new Sample(TOPICS.gradients(MERCY), new GradientMessage(2L, 5L, gradient, null));
+
+        answer.refuses("gradient.values.shape", List.of(8, 1, 8, 32), "shape [8, 1, 8, 32]");
+        answer.refuses("gradient.values.shape", List.of(4, 2, 16, 16), "shape [4, 2, 16, 16]");
+        answer.refuses("gradient.values.data", ByteBuffer.allocate(256), "there are 256 bytes for 2048 elements");
+        answer.refuses("gradient.values.factors", List.of(1.0), "there are 1 factors for 8 maps");
+        answer.refuses("gradient.values.factors", Collections.nCopies(8, Double.NaN), "factor NaN is out of range");
+    }
+
     @Test
     void manifests() {
         var manifest = new Sample(
@@ -183,6 +215,10 @@ class InvalidMessagesTest {
 
     private static TensorField tensor(Integer... shape) {
         return new TensorField(List.of(shape), List.of(1.0), ByteBuffer.allocate(256));
+    }
+
+    private static TensorField draftTensor() {
+        return new TensorField(List.of(8, 1, 16, 16), Collections.nCopies(8, 1.0), ByteBuffer.allocate(8 * 256));
     }
 
     private record Sample(Topic<?> topic, SpecificRecord message) {

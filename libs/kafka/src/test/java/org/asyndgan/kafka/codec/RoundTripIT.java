@@ -44,6 +44,7 @@ import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Preview;
@@ -82,6 +83,9 @@ class RoundTripIT {
                     Modality.RGB,
                     "image.labels",
                     List.of(0, 1, 2))));
+    /** A run whose draft batches, [8, 3, 16, 16], are larger than its other batches. */
+    private final Topics withLargerDrafts = new Topics("f", topics.run().with("batchSize", 1));
+
     private SchemaRegistry registry;
 
     @BeforeProperty
@@ -129,6 +133,33 @@ class RoundTripIT {
     @Property(tries = 100)
     void batches(@ForAll("batches") SyntheticBatch message) {
         assertRoundTrips(topics.synthetic(MERCY), message);
+    }
+
+    @Property(tries = 50)
+    void draftBatches(@ForAll("batches") SyntheticBatch plain, @ForAll("noise") List<NoiseLevel> noise) {
+        var batch = new SyntheticBatch(plain.id(), plain.generatedBy(), plain.masks(), plain.images(), noise);
+
+        assertRoundTrips(topics.synthetic(MERCY), batch);
+        assertRoundTrips(withLargerDrafts.synthetic(MERCY), batch);
+    }
+
+    /** The site lacks the first channel, and has not labelled every seventh pixel. */
+    @Property(tries = 20)
+    void answersToDraftBatchesKeepTheirUnknownPixels(
+            @ForAll("versions") GeneratorVersion generatedBy, @ForAll("images") FloatTensor denoised) {
+        FloatTensor values = FloatTensor.generate(
+                i -> i / 256 % 3 == 0 || i % 256 % 7 == 0 ? Float.NaN : denoised.at(i), denoised.shape());
+        var answer = new SiteGradient(
+                new BatchId(MERCY, 3), generatedBy, values, new SiteReport(0, 0, 0.5, 0.5, 0, 1).withoutRealImages());
+
+        SiteGradient expected = EightBitGradient.rounded(answer);
+
+        assertThat(sent(withLargerDrafts.gradients(MERCY), new PositionedAnswer(answer, 5)))
+                .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(expected, 5)));
+        assertThat(IntStream.range(0, values.size()))
+                .allMatch(i -> Float.isNaN(values.at(i))
+                        ? Float.isNaN(expected.gradient().at(i))
+                        : Math.abs(expected.gradient().at(i) - values.at(i)) < 1.01 / 127);
     }
 
     @Property(tries = 100)
@@ -259,6 +290,15 @@ class RoundTripIT {
             random.nextBytes(levels);
             return EightBit.decode(levels, 8, 3, 16, 16);
         });
+    }
+
+    @Provide
+    Arbitrary<List<NoiseLevel>> noise() {
+        return Arbitraries.integers()
+                .between(0, NoiseLevel.ROUNDS - 1)
+                .map(NoiseLevel::new)
+                .list()
+                .ofSize(8);
     }
 
     /** The longest ids make the largest record. */
