@@ -35,8 +35,11 @@ tests:
     input_series:
       - {series: 'asyndgan_generator_step', values: '0+0x40'}
     alert_rule_test:
-      - eval_time: 30m
+      - eval_time: 20m
+        alertname: RunNotBegun
+        exp_alerts: []
+      - eval_time: 35m
         alertname: RunNotBegun
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "The run has not taken its first step; a site awaits approval or is silent.", action: "docs/deploy.md, No step is taken"}
+            exp_annotations: {summary: "The run has not taken its first step; a site awaits approval, is silent, or is still training its denoiser.", action: "docs/deploy.md, No step is taken"}

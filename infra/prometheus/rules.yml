@@ -17,10 +17,11 @@ groups:
           action: "docs/troubleshooting.md, ADG-438 and ADG-309"
       - alert: RunNotBegun
         expr: asyndgan_generator_step == 0
-        for: 10m
+        # Each site first trains its denoiser, which takes minutes.
+        for: 30m
         labels: {severity: ticket}
         annotations:
-          summary: "The run has not taken its first step; a site awaits approval or is silent."
+          summary: "The run has not taken its first step; a site awaits approval, is silent, or is still training its denoiser."
           action: "docs/deploy.md, No step is taken"
       - alert: SiteSilent
         expr: asyndgan_generator_site_silence_seconds > 120
