@@ -303,7 +303,7 @@ public record RunSettings(
                         generator.width(),
                         generator.blocks(),
                         generator.dropout(),
-                        (double) image.size() / draftSize());
+                        hasDraft() ? (double) image.size() / draftSize() : 1);
     }
 
     public DiscriminatorArchitecture discriminatorNetwork() {

@@ -50,13 +50,22 @@ class ApprovalIT {
     private static final SiteId DECLINES = new SiteId("st-mary");
     private static final SiteId FORBIDS = new SiteId("trinity");
     private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
-            "name", "pilot",
-            "mode", "SYNC",
-            "steps", 3,
-            "image.size", 32,
-            "generator.width", 4,
-            "generator.blocks", 1,
-            "discriminator.width", 4));
+            "name",
+            "pilot",
+            "mode",
+            "SYNC",
+            "steps",
+            3,
+            "image.size",
+            32,
+            "draft.width",
+            4,
+            "generator.width",
+            4,
+            "generator.blocks",
+            1,
+            "discriminator.width",
+            4));
 
     private LinkSettings link;
     private CompletableFuture<Integer> generator;
@@ -131,6 +140,8 @@ class ApprovalIT {
                     .isEqualTo(Map.of(
                             "answers",
                             "3",
+                            "draftAnswers",
+                            "1",
                             "masks",
                             "" + read(topics.masks(APPROVES)).size(),
                             "events",

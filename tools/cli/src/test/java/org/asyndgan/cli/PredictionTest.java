@@ -481,6 +481,12 @@ class PredictionTest {
             samples.add(new TrainingSample(
                     FloatTensor.of(image, channels, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
+        if (margin == 0) {
+            // Most tiles of a large image are empty.
+            samples.add(new TrainingSample(
+                    FloatTensor.generate(i -> DARK / 127.5f - 1, channels, SIDE, SIDE),
+                    LabelMap.generate(SIDE, SIDE, 2, p -> 0)));
+        }
         return samples;
     }
 

@@ -31,16 +31,16 @@ class SettingsCountTest {
             "tensorboard");
 
     @Test
-    void aRunHas46() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(46);
+    void aRunHas50() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(50);
     }
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave30AndTheirProcesses11() {
+    void partiesHave29AndTheirProcesses11() {
         Set<String> names = properties().map(RecordComponent::getName).collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(30 + 11);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 11);
     }
 
     static Stream<RecordComponent> properties() {

@@ -54,7 +54,7 @@ environment variables (`ASYNDGAN_LINK_BROKERS`) or `--config`. An unknown or emp
         Path generated = Files.writeString(Path.of("target/settings.md"), page);
 
         assertThat(Path.of("../../docs/settings.md"))
-                .as("copy command/%s to docs", generated)
+                .as("copy tools/cli/%s to docs", generated)
                 .hasSameTextualContentAs(generated);
     }
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two sites have six volumes each, of 48 x 48 x 8 voxels of 2 x 2 x 3 mm, with a bright lesion in a body. The body is
- * darker at north. A third of the lesions have a core. The generator takes only two steps, so its images are close to the paintings.
+ * darker at north. A third of the lesions have a core. The draft and the refiner take one step each, so the images are close to each site's class means.
  */
 class SyntheticVolumesTest {
 
@@ -86,6 +86,10 @@ class SyntheticVolumesTest {
                 2,
                 "mode",
                 "SYNC",
+                "draft.size",
+                16,
+                "draft.width",
+                4,
                 "generator.width",
                 4,
                 "generator.samples",
@@ -218,7 +222,7 @@ class SyntheticVolumesTest {
     }
 
     @Test
-    void paintsAUsersMaskInsideABodyAtTheSpacingOfTheRun() throws IOException {
+    void generatesTheImageOfAUsersMaskInsideABodyAtTheSpacingOfTheRun() throws IOException {
         TestVolume.Values box = (x, y, z) -> x / 8 == 2 && y / 12 == 2 && z / 2 == 2 ? 1 : 0;
         TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * box.at(x / 2, y / 2, z / 3))
                 .write(folder.resolve("own/a.nrrd"));

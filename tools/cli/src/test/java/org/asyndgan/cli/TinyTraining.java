@@ -59,6 +59,8 @@ record TinyTraining(Path folder) {
             "--image-size=" + SIDE,
             "--steps=10",
             "--batch-size=2",
+            "--draft-size=16",
+            "--draft-width=4",
             "--generator-width=4",
             "--generator-blocks=1",
             "--discriminator-width=4",

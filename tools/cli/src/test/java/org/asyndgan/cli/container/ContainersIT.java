@@ -61,6 +61,7 @@ class ContainersIT {
                         "--steps=50",
                         "--batch-size=2",
                         "--image-size=16",
+                        "--draft-width=4",
                         "--generator-width=4",
                         "--generator-blocks=1",
                         "--discriminator-width=4",

@@ -145,6 +145,7 @@ class ExperimentCommandTest {
                 "--image-views=2",
                 "--image-symmetry=dihedral",
                 "--discriminator-kind=multi_scale",
+                "--draft-width=4",
                 "--generator-width=4",
                 "--discriminator-width=4",
                 "--segmentation-width=4");
