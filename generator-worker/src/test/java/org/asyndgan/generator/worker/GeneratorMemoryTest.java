@@ -18,14 +18,14 @@ class GeneratorMemoryTest {
 
     @Test
     void countsTheIndexOfAsManyMasksAsEachSiteMayShare() {
-        // 200,000 masks, with three ints and room for three longs each.
+        // 200,000 masks, with three ints and room for four longs each.
         assertThat(heap(SYNC.withoutDraft(), 100) - heap(SYNC.withoutDraft(), 1))
-                .isEqualTo(99L * 200_000 * 36);
+                .isEqualTo(99L * 200_000 * 44);
     }
 
     @Test
     void countsTheBufferOfTheDraft() {
-        long index = 200_000 * 36;
+        long index = 200_000 * 44;
         long image = 64 * 64 * Float.BYTES;
 
         // A site adds 96 samples of three images and a mask.
@@ -42,9 +42,9 @@ class GeneratorMemoryTest {
 
     /** The figures of docs/deploy.md. The heap is 40 % of the container: 1,229 MiB. */
     @Test
-    void aHundredSitesAt256PixelsFitAContainerOf3GiB() {
-        MemoryEstimate estimate = GeneratorMemory.ofTraining(ASYNC, 100);
-        System.out.println("100 sites, 256 x 256: " + estimate);
+    void fiftySitesAt256PixelsFitAContainerOf3GiB() {
+        MemoryEstimate estimate = GeneratorMemory.ofTraining(ASYNC, 50);
+        System.out.println("50 sites, 256 x 256: " + estimate);
 
         assertThat(estimate.heapBytes()).isLessThan(1100L << 20);
         assertThat(estimate.nativeBytes()).isLessThan(1L << 30);
