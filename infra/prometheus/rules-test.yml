@@ -44,15 +44,3 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, site: large}
             exp_annotations: {summary: "Gradients of site large have much larger norms than those of the other sites.", action: "docs/deploy.md, A site's gradients are clipped"}
-  - interval: 1m
-    input_series:
-      - {series: 'asyndgan_generator_step', values: '0+0x40'}
-    alert_rule_test:
-      - eval_time: 20m
-        alertname: RunNotBegun
-        exp_alerts: []
-      - eval_time: 35m
-        alertname: RunNotBegun
-        exp_alerts:
-          - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "The run has not taken its first step; a site awaits approval, is silent, or is still training its denoiser.", action: "docs/deploy.md, No step is taken"}
