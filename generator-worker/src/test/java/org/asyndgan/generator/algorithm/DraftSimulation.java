@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -246,6 +247,24 @@ class DraftSimulation {
         assertThat(generator.members().get(dark.id).status()).isEqualTo(FoldRecord.Status.JOINED);
     }
 
+    /** The copy check would take more for converging queries. */
+    @Test
+    void sendsNoMaskToADiscriminatorMoreThanTwelveTimes() {
+        run = run.with(Map.of("steps", 200, "draft.steps", 1, "draft.width", 2));
+        bright.masks = 200;
+        start(bright);
+
+        runTo(200);
+
+        assertThat(log.of(bright.id).batches.all().stream()
+                        .filter(batch -> !batch.isDraft())
+                        .collect(Collectors.groupingBy(
+                                batch -> batch.masks().get(0).mask(), Collectors.counting()))
+                        .values())
+                .hasSizeGreaterThan(30)
+                .allMatch(uses -> uses <= 12);
+    }
+
     @Test
     void dropsAnAnswerThatIsNoImage() {
         dark.error = batch -> batch.id().sequence() == 1 ? 5 : 0;
@@ -328,6 +347,7 @@ class DraftSimulation {
         final SiteId id;
         final MemoryLog.SiteEnd end;
         LabelMap mask = MASK;
+        int masks = 1;
         double lesion;
         boolean hasDenoiser = true;
         boolean isSilent;
@@ -341,13 +361,18 @@ class DraftSimulation {
 
         void join() {
             sites.add(this);
-            end.share(List.of(new SharedMask(id, "m", mask)), () -> {});
+            end.share(
+                    IntStream.range(0, masks)
+                            .mapToObj(i -> new SharedMask(id, "m" + i, mask))
+                            .toList(),
+                    () -> {});
             present(Participation.JOINED);
             end.startAt(0);
         }
 
         void present(Participation state) {
-            end.present(new SiteManifest(id, "s", state, 1, 1, CopyCheckStatus.OFF, Optional.empty(), hasDenoiser));
+            end.present(
+                    new SiteManifest(id, "s", state, masks, masks, CopyCheckStatus.OFF, Optional.empty(), hasDenoiser));
         }
 
         void answer() {

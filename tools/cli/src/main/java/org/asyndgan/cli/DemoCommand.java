@@ -27,8 +27,21 @@ import picocli.CommandLine.Mixin;
 public final class DemoCommand implements Callable<Integer> {
 
     /** Overrides of the {@code train} defaults: a short run. */
-    private static final Map<String, Object> SHORT_RUN =
-            Map.of("image.size", 64, "steps", 400, "segmentation.steps", 160, "segmentation.batchSize", 4);
+    private static final Map<String, Object> SHORT_RUN = Map.of(
+            "image.size",
+            64,
+            "steps",
+            300,
+            "draft.siteSteps",
+            200,
+            "draft.width",
+            16,
+            "generator.samples",
+            300,
+            "segmentation.steps",
+            160,
+            "segmentation.batchSize",
+            4);
 
     /** The demo's settings, except for those that follow from its data. */
     public static final RunSettings DEFAULTS = LocalOptions.DEFAULTS.with(SHORT_RUN);

@@ -206,8 +206,7 @@ public final class CentralGenerator implements AutoCloseable {
         }
         SplittableRandom random = seed.random();
         for (int row = 0; row < run.batchSize(); row++) {
-            DraftPool.Draft draft =
-                    drafts.get().pool().choose(style(site), batch.sequence() * run.batchSize() + row, random);
+            DraftPool.Draft draft = drafts.get().pool().choose(style(site), batch.sequence() * run.batchSize() + row);
             MaskUse use = masks.withPatches(site, draft.use(), 1, new Seed(random.nextLong()))
                     .get(0);
             Crop patch = use.patch(run);

@@ -3,7 +3,6 @@ package org.asyndgan.generator.algorithm.folding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -19,13 +18,18 @@ import org.asyndgan.protocol.RunSettings;
  * Supplies the drafts on which the refiner trains.
  *
  * <p>Sampling a draft costs many refiner steps, so each is used several times, with other patches and noise. Each site
- * has an endless sequence of drafts, and a batch takes them from a window that moves along it. A draft depends only on
- * its number, its style and the network's weights, so the pool is a cache and needs no snapshot. Not thread-safe.
+ * has an endless sequence of drafts, and its batches cycle through one block of them after another. A draft depends only
+ * on its number, its style and the network's weights, so the pool is a cache and needs no snapshot. Not thread-safe.
  */
-final class DraftPool {
+public final class DraftPool {
 
-    private static final int USES_PER_DRAFT = 12;
-    private static final int WINDOW = 128;
+    /**
+     * A site's copy check takes 16 recent images that resemble one mask's real image for an attack. A block can hold a
+     * mask twice, so this must stay below half of that.
+     */
+    public static final int USES_PER_DRAFT = 6;
+
+    private static final int DRAFTS_PER_BLOCK = 16;
     private static final int DRAFTS_PER_PASS = 4;
 
     private final RunSettings run;
@@ -41,10 +45,10 @@ final class DraftPool {
     }
 
     /** Returns a draft for a site's synthetic image of this number. */
-    Draft choose(Style style, long image, SplittableRandom random) {
-        long latest = image / USES_PER_DRAFT;
-        sampled.keySet().removeIf(pass -> pass.style().site().equals(style.site()) && pass.isLongBefore(latest));
-        return get(style, latest - random.nextLong(Math.min(latest + 1, WINDOW)));
+    Draft choose(Style style, long image) {
+        long first = image / (USES_PER_DRAFT * DRAFTS_PER_BLOCK) * DRAFTS_PER_BLOCK;
+        sampled.keySet().removeIf(pass -> pass.style().site().equals(style.site()) && pass.isLongBefore(first));
+        return get(style, first + image % DRAFTS_PER_BLOCK);
     }
 
     /** Returns the draft of this number in a site's sequence. */
@@ -80,7 +84,7 @@ final class DraftPool {
 
         /** The first pass stays, because the previews show it. */
         boolean isLongBefore(long draft) {
-            return number > 0 && number * DRAFTS_PER_PASS < draft - 2 * WINDOW;
+            return number > 0 && number * DRAFTS_PER_PASS < draft - DRAFTS_PER_BLOCK;
         }
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.cli.plan;
 import java.util.Locale;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
+import org.asyndgan.generator.algorithm.folding.DraftPool;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
@@ -101,13 +102,14 @@ public record RunForecast(
     }
 
     /**
-     * The pool uses each draft as often as it has rounds, so an image costs one pass of the draft network. The paper's
+     * An image shares the cost of its draft with the other uses of that draft. The paper's
      * generator makes the whole image, even if the discriminator sees only a patch.
      */
     private double generatorUpdate(RunSettings run) {
         double pixels =
                 Math.pow(draftSteps(run) > 0 ? run.patchSize() : run.image().size(), 2);
-        return run.batchSize() * (GAN_OVERHEAD * (times.generation() + times.generator()) * pixels + denoising(run));
+        double draft = NoiseLevel.ROUNDS * denoising(run) / DraftPool.USES_PER_DRAFT;
+        return run.batchSize() * (GAN_OVERHEAD * (times.generation() + times.generator()) * pixels + draft);
     }
 
     private double discriminatorAnswer(RunSettings run) {

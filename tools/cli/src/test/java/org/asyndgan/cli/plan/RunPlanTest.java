@@ -82,14 +82,14 @@ class RunPlanTest {
         assertThat(WITH_DRAFT.siteTraining(run)).isCloseTo(1000 * 0.24 * 1.5, within(1e-6));
         assertThat(WITH_DRAFT.draftStep(run)).isCloseTo(2 * 0.24, within(1e-9));
         assertThat(WITH_DRAFT.draftStep(run.with("mode", "SYNC"))).isCloseTo(3 * 2 * 0.24 + 2 * 0.08, within(1e-9));
-        // A refiner step needs one pass of the draft network, and a sample twelve.
-        assertThat(WITH_DRAFT.generator(run)).isCloseTo(360 + 800 * 0.48 + 3000 * 0.1 + 100 * 0.12, within(1e-6));
+        // A refiner step needs two passes of the draft network, and a sample twelve.
+        assertThat(WITH_DRAFT.generator(run)).isCloseTo(360 + 800 * 0.48 + 3000 * 0.11 + 100 * 0.12, within(1e-6));
     }
 
     @Test
     void aLargerBudgetBuysLongerTrainingAndAWiderLargerDraft() {
         assertThat(draft(plan(0.01), ASYNC, 128)).isEqualTo(new DraftSettings(32, 16, 240, 300));
-        // 60 s and 1.044 s per site step: 0.36 at the sites, 0.384 for the draft and 0.3 for the refiner.
+        // 60 s and 1.074 s per site step: 0.36 at the sites, 0.384 for the draft and 0.33 for the refiner.
         assertThat(draft(plan(0.32), ASYNC, 128)).isEqualTo(new DraftSettings(64, 32, 800, 1000));
         assertThat(draft(plan(0.3), ASYNC, 128)).isEqualTo(new DraftSettings(64, 24, 720, 900));
         assertThat(draft(plan(100), ASYNC, 128)).isEqualTo(new DraftSettings(128, 64, 8000, 10_000));
