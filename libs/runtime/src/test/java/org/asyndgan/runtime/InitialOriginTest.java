@@ -55,7 +55,7 @@ class InitialOriginTest {
     }
 
     private static NetworkFile weights(RunSettings run) {
-        try (Network network = run.generatorNetwork().open(1)) {
+        try (Network network = run.generatorNetwork().open(run.seed())) {
             return NetworkFile.of("generator", run, network.parameters(), Map.of());
         }
     }

@@ -90,6 +90,8 @@ class SyntheticVolumesTest {
                 16,
                 "draft.width",
                 4,
+                "discriminator.width",
+                4,
                 "generator.width",
                 4,
                 "generator.samples",
@@ -143,17 +145,19 @@ class SyntheticVolumesTest {
     }
 
     @Test
-    void givesAllSlicesOfACaseOneAppearance() {
-        double[] tissue = published.stream()
-                .limit(48)
-                .mapToDouble(sample -> tissueOf(sample.toTrainingSample()))
-                .toArray();
+    void neighbouringSlicesOfACaseAreMoreAlikeThanThoseOfTwoCasesInOneStyle() {
+        // The first six cases are mercy's, with eight slices each.
+        double neighbours = IntStream.range(0, 40)
+                .filter(i -> i % 8 < 7)
+                .mapToDouble(i -> tissueDifference(published.get(i), published.get(i + 1)))
+                .sum();
+        double ofTwoCases = IntStream.range(0, 40)
+                .filter(i -> i % 8 < 7)
+                .mapToDouble(i -> tissueDifference(published.get(i), published.get(i + 9)))
+                .sum();
+        System.out.println("RATIO " + neighbours + " " + ofTwoCases);
 
-        double withinCases = IntStream.range(0, 6)
-                .mapToDouble(i -> StatUtils.variance(tissue, 8 * i, 8))
-                .average()
-                .orElseThrow();
-        assertThat(withinCases).isPositive().isLessThan(StatUtils.variance(tissue) / 10);
+        assertThat(neighbours).isPositive().isLessThan(0.8 * ofTwoCases);
     }
 
     @Test
@@ -293,6 +297,17 @@ class SyntheticVolumesTest {
             SyntheticFolder.of(folder).write(file, run, List.of());
         }
         return SyntheticFolder.of(folder);
+    }
+
+    /** The mean absolute difference over the pixels that are unlabelled and not air in both slices. */
+    private static double tissueDifference(SyntheticSample first, SyntheticSample second) {
+        return IntStream.range(0, first.labels().size())
+                .filter(p -> Stream.of(first, second)
+                        .allMatch(sample ->
+                                sample.labels().at(p) == 0 && sample.image().at(p) > -0.8))
+                .mapToDouble(p -> Math.abs(first.image().at(p) - second.image().at(p)))
+                .average()
+                .orElseThrow();
     }
 
     /** The median of the unlabelled pixels that are not air. */

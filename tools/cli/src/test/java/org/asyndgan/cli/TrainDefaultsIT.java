@@ -28,6 +28,7 @@ class TrainDefaultsIT {
                 "--runs=" + folder.resolve("runs"),
                 "--image-size=128",
                 "--steps=2",
+                "--generator-samples=3",
                 "--segmentation-steps=2",
                 "--no-baselines",
                 "--no-live",
@@ -44,9 +45,8 @@ class TrainDefaultsIT {
         assertThat(report.get("sites").findValues("bytesOut")).hasSize(2).allMatch(bytes -> bytes.asLong() > 0);
         assertThat(report.get("sites").findValuesAsText("actual")).containsExactly("0.5", "0.5");
         assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
-        // Two sites of six cases each, one of which is for testing.
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
-                .hasSize(4 * 10);
+                .hasSize(3);
         assertThat(Files.readString(folder.resolve("runs/defaults/report.html")))
                 .contains("nnUNetv2_train", "planned share", "50.0 %");
     }

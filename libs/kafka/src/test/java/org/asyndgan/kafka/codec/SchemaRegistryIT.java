@@ -125,8 +125,8 @@ class SchemaRegistryIT {
         var large = new SharedMask(MERCY, "m", LabelMap.adopt(512, 512, 2, new byte[512 * 512]));
         byte[] bytes = registry.write(new Topics("f", TOPICS.run().with("image.size", 512)).masks(MERCY), large);
 
-        // 16 x 16 labels and 4096 bytes for the rest.
-        assertThat(refusal(bytes)).isEqualTo("has " + bytes.length + " bytes, over the limit of 4352");
+        // 16 x 16 labels, as many marks for unknown pixels, and 4096 bytes for the rest.
+        assertThat(refusal(bytes)).isEqualTo("has " + bytes.length + " bytes, over the limit of 4608");
         assertThatThrownBy(() -> registry.write(MASKS, large)).hasMessageEndingWith("(ADG-122)");
     }
 

@@ -78,12 +78,13 @@ class TopicProvisionerIT {
         assertUnsuitable(topics.journal(), 3, Map.of(), "3 partitions where 1");
         assertUnsuitable(topics.sites(MERCY), 1, Map.of(), "cleanup.policy=delete where compact");
         assertUnsuitable(topics.masks(MERCY), 1, Map.of("retention.ms", "60000"), "retention.ms=60000 where -1");
-        // 64 x 64 elements, one factor of 8 bytes, and 4096 for the rest.
+        // The answer to a draft batch has 8 images of 64 x 64 elements, each with a factor of 8 bytes. Add 4096 for the
+        // rest.
         assertUnsuitable(
                 topics.gradients(MERCY),
                 1,
                 Map.of("max.message.bytes", "99"),
-                "max.message.bytes=99 where 8200 or more");
+                "max.message.bytes=99 where 36928 or more");
     }
 
     private void assertUnsuitable(Topic<?> topic, int partitions, Map<String, String> settings, String has)

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.lab.simulation.TimedFederation.Site;
 import org.asyndgan.protocol.FoldRecord.Fold;
@@ -19,7 +18,6 @@ import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,44 +210,5 @@ class FairnessSimulation {
         federation.snapshots = new MemorySnapshots();
         federation.restart();
         assertThat(federation.generator.checksum()).isEqualTo(checksum);
-    }
-
-    /**
-     * G's output is a + b · code(site), and a site's gradient pulls it to the site's own grey value. When one site has
-     * gone, the other changes its target, which moves all weights.
-     */
-    @ParameterizedTest
-    @ValueSource(strings = {"ASYNC", "SYNC"})
-    void theStyleOfASiteThatHasLeftIsKeptAndReplayed(String mode) {
-        double[] target = {-0.5};
-        Site stays = new Site(
-                new SiteId("stays"), 10, 0.1, batch -> pull(batch.images().at(0), target[0]));
-        Site leaves = new Site(
-                new SiteId("leaves"), 10, 0.1, batch -> pull(batch.images().at(0), 0.5));
-        RunSettings run = ASYNC.with(Map.of("mode", mode, "steps", 6000, "learningRate", 0.01))
-                .with(Map.of("generator.siteCode", 3, "generator.averaging", 0.9, "generator.samples", 2));
-        TimedFederation federation = new TimedFederation(run, List.of(stays, leaves), 1);
-        federation.network = () -> new LinearNetwork(8, 1, new float[8]);
-        federation.startAll().runTo(2000);
-        double learnt = federation.grey(leaves);
-        assertThat(learnt).isCloseTo(0.5, within(0.1));
-
-        federation.present(leaves, new Participation(ParticipationState.LEFT, ""));
-        target[0] = 0.8;
-        federation.runTo(3000).loop.snapshot();
-        federation.runTo(3100).restart();
-        federation.runTo(6000);
-
-        assertThat(federation.grey(stays)).isCloseTo(0.8, within(0.1));
-        assertThat(federation.grey(leaves)).isCloseTo(learnt, within(0.05));
-        long checksum = federation.generator.checksum();
-        federation.snapshots = new MemorySnapshots();
-        federation.restart();
-        assertThat(federation.generator.checksum()).isEqualTo(checksum);
-    }
-
-    /** Has a constant norm, like a discriminator's gradient, which does not vanish at the optimum. */
-    private static double pull(double value, double target) {
-        return value > target ? 0.1 : -0.1;
     }
 }

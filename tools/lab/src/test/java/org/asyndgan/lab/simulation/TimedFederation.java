@@ -20,7 +20,6 @@ import org.asyndgan.fixture.Momentum;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -150,18 +149,6 @@ final class TimedFederation {
         var gradient = FloatTensor.of(new float[] {(float) site.gradient().applyAsDouble(batch)}, 1, 1, 1, 1);
         answers.add(new Due(
                 at, new SiteGradient(batch.id(), batch.generatedBy(), gradient, new SiteReport(0, 0, 0, 0, 0, 0))));
-    }
-
-    /** The generator's image in the site's style, with the dropout that doubles it and so dominates the training. */
-    double grey(Site site) {
-        LabelMap mask = LabelMap.of(1, 1, 2, new byte[] {1});
-        return generator
-                .renderer()
-                .image(
-                        GeneratorInput.withoutDraft(generator.run(), mask, site.id(), 1),
-                        mask,
-                        generator.style(site.id()))
-                .at(0);
     }
 
     List<Fold> folds() {

@@ -95,14 +95,14 @@ class WithdrawalSimulation {
 
     @ParameterizedTest
     @ValueSource(strings = {"paused", "absent", "excluded"})
-    void stopsDistillingASiteThatDeclinesWhileItIsAway(String how) {
+    void leavesOutASiteThatDeclinesWhileItIsAway(String how) {
         switch (how) {
             case "paused" -> federation.present(MERCY, PAUSED);
             case "absent" -> federation.freeze(MERCY, 100_000);
             default -> federation.restart(MERCY.id());
         }
         federation.runTo(120);
-        assertThat(gradientOnItsMasks()).isNotZero();
+        assertThat(federation.loop.siteShares().get(MERCY.id()).dataset()).isEqualTo(0.5);
 
         federation.now += 1; // so that the record of the withdrawal also takes a step
         federation.present(MERCY, DECLINED);
