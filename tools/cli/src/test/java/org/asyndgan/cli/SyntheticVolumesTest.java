@@ -155,7 +155,6 @@ class SyntheticVolumesTest {
                 .filter(i -> i % 8 < 7)
                 .mapToDouble(i -> tissueDifference(published.get(i), published.get(i + 9)))
                 .sum();
-        System.out.println("RATIO " + neighbours + " " + ofTwoCases);
 
         assertThat(neighbours).isPositive().isLessThan(0.8 * ofTwoCases);
     }
