@@ -47,7 +47,7 @@ public final class DemoCommand implements Callable<Integer> {
     public static final RunSettings DEFAULTS = LocalOptions.DEFAULTS.with(SHORT_RUN);
 
     @Mixin
-    private final LocalOptions options = new LocalOptions();
+    private final LocalOptions options = new LocalOptions(/* fineTunes= */ false);
 
     @Mixin
     private final RunFlags flags = LocalOptions.runFlags(DEFAULTS);

@@ -67,6 +67,13 @@ final class LocalOptions {
     @Mixin
     private final LivePage page = new LivePage();
 
+    private final boolean fineTunes;
+
+    /** If {@code fineTunes} is false, the baselines leave out the sites' U-Nets on both kinds of images, which take longest. */
+    LocalOptions(boolean fineTunes) {
+        this.fineTunes = fineTunes;
+    }
+
     static RunFlags runFlags(RunSettings defaults) {
         return new RunFlags(defaults)
                 .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
@@ -149,6 +156,6 @@ final class LocalOptions {
                         + " synthetic images, which makes the comparison unfair; add --no-baselines");
             }
         }
-        return new LocalSettings(data.toString(), labels.rules, !noBaselines, properties);
+        return new LocalSettings(data.toString(), labels.rules, !noBaselines, !noBaselines && fineTunes, properties);
     }
 }

@@ -40,7 +40,7 @@ public final class TrainCommand implements Callable<Integer> {
     private Path initialWeights;
 
     @Mixin
-    private final LocalOptions options = new LocalOptions();
+    private final LocalOptions options = new LocalOptions(/* fineTunes= */ true);
 
     @Mixin
     private final RunFlags flags = LocalOptions.runFlags(LocalOptions.DEFAULTS)

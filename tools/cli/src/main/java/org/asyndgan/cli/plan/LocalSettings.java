@@ -11,9 +11,11 @@ import java.util.TreeMap;
  * @param data absolute path of the folder that contains the site folders
  * @param labelMap rules for label values, such as {@code mercy:255=1}
  * @param baselines whether to train the baseline U-Nets
+ * @param fineTuning whether the baselines include one U-Net per site on both its own and the synthetic images
  * @param properties worker properties by full name, such as {@code asyndgan.site.copy-check}
  */
-public record LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
+public record LocalSettings(
+        String data, List<String> labelMap, boolean baselines, boolean fineTuning, Map<String, String> properties) {
 
     /** The property that turns differential privacy on. */
     public static final String EPSILON = "asyndgan.site.privacy-epsilon";
@@ -25,6 +27,11 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
         data = Path.of(data).toAbsolutePath().normalize().toString();
         labelMap = List.copyOf(labelMap);
         properties = Map.copyOf(properties);
+    }
+
+    /** Creates the settings of a run with all baselines or with none. */
+    public LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
+        this(data, labelMap, baselines, baselines, properties);
     }
 
     public boolean hasDifferentialPrivacy() {

@@ -73,7 +73,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         int denoisers = denoisers(run, data);
         if (!given.containsAll(SCHEDULE)) {
             // The sites' U-Nets on both kinds of images share one pre-training.
-            int laterUNets = 1 + (local.baselines() ? 1 + sites : 0);
+            int laterUNets = 1 + (local.fineTuning() ? 1 + sites : 0);
             int uNets = laterUNets
                     + (local.baselines()
                             ? TrainingSet.baselines(data.siteNames()).size()

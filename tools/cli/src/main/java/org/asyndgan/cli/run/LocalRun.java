@@ -186,11 +186,11 @@ public final class LocalRun {
     }
 
     private void trainUNets(BooleanSupplier read, SampleFile samples) {
-        if (folder.local().baselines()) {
+        if (folder.local().fineTuning()) {
             baselines.addCombined(data, samples.samples());
         }
         screen.stage("Training a U-Net on the synthetic images"
-                + (baselines.count() > 0 ? ", and fine-tuning one per site on its own" : ""));
+                + (folder.local().fineTuning() ? ", and fine-tuning one per site on its own" : ""));
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
         await(read, () -> {
