@@ -294,6 +294,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 .with(
                         "differential privacy",
                         account.map(own -> own.training().identity()).orElse("off"));
+        // Fails now, not after the denoiser's training, if the folder belongs to another training.
+        new SnapshotFolder(folder, identity, warning -> {}).requireSameTraining();
         DenoiserTraining training = context.own(DenoiserTraining.open(
                 images.denoiserPlan(properties, site.masks(), secret),
                 snapshots(folder.resolve("denoiser"), identity, telemetry.ofTraining()),

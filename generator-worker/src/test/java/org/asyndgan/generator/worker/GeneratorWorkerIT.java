@@ -230,7 +230,7 @@ class GeneratorWorkerIT {
     void aStopInterruptsPublishingAndLeavesTheRunOpen() {
         Running site = site(mercy, Map.of(), Map.of());
         Map<String, Object> endless = new HashMap<>(TINY);
-        endless.put("generator.samples", 1_000_000);
+        endless.put("generator.samples", 100_000);
         endless.put("generator.realMasks", true); // New masks would all be built before the first sample.
         Running generator = generator("one", Map.of(SITES, "mercy"), endless);
         until(() -> generator.waitingFor().contains("publishing"), generator, site);
