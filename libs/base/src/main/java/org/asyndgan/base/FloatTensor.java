@@ -179,12 +179,20 @@ public final class FloatTensor {
 
     /** Returns this + factor · other, for a tensor of the same size. */
     public FloatTensor plus(double factor, FloatTensor other) {
-        FloatTensor addend = other.reshape(shape);
-        return generate(i -> values[i] + factor * addend.values[i], shape);
+        float[] sum = other.reshape(shape).toArray();
+        // Plain loops are vectorised, whereas generate calls its function for every element.
+        for (int i = 0; i < sum.length; i++) {
+            sum[i] = (float) (values[i] + factor * sum[i]);
+        }
+        return adopt(sum, shape);
     }
 
     public FloatTensor times(double factor) {
-        return generate(i -> values[i] * factor, shape);
+        float[] product = new float[values.length];
+        for (int i = 0; i < product.length; i++) {
+            product[i] = (float) (values[i] * factor);
+        }
+        return adopt(product, shape);
     }
 
     /** Returns the L2 norm over all elements, which is not finite if any element is NaN or infinite. */

@@ -178,8 +178,11 @@ public final class DraftTraining {
     private static FloatTensor bounded(FloatTensor answer, NoisySample chain) {
         float limit = MAX_DEVIATIONS * chain.level().sigma();
         FloatTensor image = chain.image();
-        return FloatTensor.generate(
-                i -> Math.max(image.at(i) - limit, Math.min(image.at(i) + limit, answer.at(i))), answer.shape());
+        float[] values = answer.toArray();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = Math.max(image.at(i) - limit, Math.min(image.at(i) + limit, values[i]));
+        }
+        return FloatTensor.adopt(values, answer.shape());
     }
 
     /** Returns the chains at their next noise level, without those that are finished. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord.Drop;
 import org.asyndgan.protocol.FoldRecord.Status;
@@ -112,13 +112,20 @@ final class PendingAnswers {
         if (!Arrays.equals(shape, expected)) {
             return Optional.of("has shape " + Arrays.toString(shape) + ", not " + Arrays.toString(expected));
         }
-        // NaN passes, because it marks what a denoiser does not know.
-        if (isDraft
-                && IntStream.range(0, gradient.gradient().size())
-                        .anyMatch(i -> Math.abs(gradient.gradient().at(i)) > MAX_PIXEL)) {
+        if (isDraft && exceedsPixelRange(gradient.gradient())) {
             return Optional.of("has a denoised pixel outside [-1, 1]");
         }
         return norm <= MAX_NORM ? Optional.empty() : Optional.of("has norm " + norm + "; the limit is " + MAX_NORM);
+    }
+
+    /** NaN passes, because it marks what a denoiser does not know. */
+    private static boolean exceedsPixelRange(FloatTensor denoised) {
+        for (int i = 0; i < denoised.size(); i++) {
+            if (Math.abs(denoised.at(i)) > MAX_PIXEL) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A site answers in order, so an unreadable answer belongs to its oldest batch. */
