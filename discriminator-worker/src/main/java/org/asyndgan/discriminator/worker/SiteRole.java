@@ -298,7 +298,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         new SnapshotFolder(folder, identity, warning -> {}).requireSameTraining();
         DenoiserTraining training = context.own(DenoiserTraining.open(
                 images.denoiserPlan(properties, site.masks(), secret),
-                snapshots(folder.resolve("denoiser"), identity, telemetry.ofTraining()),
+                snapshots(folder.resolve(DenoiserTraining.FOLDER), identity, telemetry.ofTraining()),
                 /* mayTrain= */ sent.count() == 0));
         Supplier<RunTask> join = () -> {
             training.requireFingerprint(sent::allowsDenoiser);

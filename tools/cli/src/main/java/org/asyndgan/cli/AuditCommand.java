@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.AuditedSite;
+import org.asyndgan.cli.attack.DenoiserReconstruction;
 import org.asyndgan.cli.attack.Hits;
 import org.asyndgan.cli.attack.MaskMembership;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
@@ -21,6 +24,10 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
@@ -38,6 +45,7 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFile;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,7 +57,7 @@ import picocli.CommandLine.Spec;
         name = "audit",
         description = {
             "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
-                    + " synthetic images, masks, gradients and discriminators.",
+                    + " synthetic images, masks, gradients, denoisers and discriminators.",
             "Writes audit.html, audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
         footer = "  ./asyndgan privacy audit --run demo")
@@ -71,7 +79,7 @@ public final class AuditCommand implements Runnable {
             names = "--images",
             paramLabel = "N",
             description =
-                    "Number of images to reconstruct per site, or 0 for none. Each takes about two minutes at 64 pixels"
+                    "Number of images to reconstruct from each discriminator, or 0 for none. Each takes about two minutes at 64 pixels"
                             + " (${DEFAULT-VALUE}).")
     private int reconstructed = 2;
 
@@ -106,6 +114,11 @@ public final class AuditCommand implements Runnable {
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(Hits.table(audit.other()).markdown());
+                out.println(
+                        audit.fromDenoiser().isEmpty()
+                                ? PrivacyAudit.NO_DENOISER
+                                : DenoiserReconstruction.table(audit.fromDenoiser())
+                                        .markdown());
                 if (reconstructed > 0) {
                     out.println(audit.reconstructionTable().markdown());
                 }
@@ -165,7 +178,7 @@ public final class AuditCommand implements Runnable {
                 .style(new SiteId(images.site()))
                 .orElseThrow(() -> new CodedException(
                         ErrorCode.NOTHING_TO_EXPORT,
-                        "Site " + images.site() + " never joined the run. Choose another with --site."));
+                        "Site " + images.site() + " never joined the run, so there is nothing to attack."));
         try (CaseRenderer generator = ofGenerator.open(/* isAveraged= */ true);
                 Network discriminator = run.discriminatorNetwork().open(0)) {
             discriminator
@@ -181,14 +194,30 @@ public final class AuditCommand implements Runnable {
                     SharedMasks.of(run, images, secret),
                     discriminator);
             PrintWriter progress = spec.commandLine().getErr();
-            return PrivacyAudit.of(
+            PrivacyAudit audit = PrivacyAudit.of(
                     site,
                     generator,
                     style,
                     reconstructed,
                     loader,
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
+            DenoiserPlan plan = LocalSite.denoiserPlan(run, site.masks(), secret);
+            return storedDenoiser(plan, folder.stateOf("site-" + images.site()).resolve(DenoiserTraining.FOLDER))
+                    .map(trained -> audit.withDenoiser(site, plan, trained))
+                    .orElse(audit);
         }
+    }
+
+    /** Reads a site's frozen denoiser, if it has passed its check. Nothing is trained or written. */
+    private Optional<TrainedDenoiser> storedDenoiser(DenoiserPlan plan, Path state) {
+        Consumer<String> warnings = spec.commandLine().getErr()::println;
+        return SnapshotFolder.latestIn(state, warnings).flatMap(latest -> {
+            var store = new SnapshotFolder(state, latest.identity(), warnings);
+            var snapshots = new SnapshotSchedule(store, () -> 0, new SnapshotSchedule.Observer() {});
+            try (DenoiserTraining training = DenoiserTraining.open(plan, snapshots, /* mayTrain= */ false)) {
+                return training.passed();
+            }
+        });
     }
 
     private SnapshotFile snapshot(Path state) {

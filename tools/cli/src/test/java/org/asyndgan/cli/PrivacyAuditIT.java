@@ -24,8 +24,10 @@ class PrivacyAuditIT {
     @Test
     void attacksEachSiteAndWritesNothingButItsPageAndNumbers() throws Exception {
         TinyTraining run = TinyTraining.in(folder);
+        // Only mercy has the five training patients that a denoiser needs.
+        run.write("mercy", 6);
         markHeldOut(folder.resolve("data"), 2);
-        run.train("audited", "--no-baselines", "--no-live", "--accept=all");
+        run.train("audited", "--no-baselines", "--no-live", "--accept=all", "--draft-steps=3");
         Path path = run.runs().resolve("audited");
         List<String> before = inside(path);
 
@@ -45,6 +47,9 @@ class PrivacyAuditIT {
                     .hasSize(7)
                     .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
         }
+        assertThat(number(numbers, "mercy", "denoiser, relative to a weak one")).isBetween(0.0, 1.0);
+        assertThat(numbers.path("mercy").path("fromDenoiser")).hasSize(2);
+        assertThat(numbers.path("north").required("fromDenoiser")).isEmpty();
         assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
         assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json", "linkage.json"));
         assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
@@ -93,15 +98,16 @@ class PrivacyAuditIT {
         return all.stream().sorted().toList();
     }
 
-    /** Holds out the last of each site's six cases; an audit needs at least two. */
+    /** Holds out the last of mercy's seven and north's six cases; an audit needs at least two. */
     private static void markHeldOut(Path data, int samples) throws IOException {
         StringBuilder manifest = new StringBuilder("file,site,split\n");
         for (String site : new String[] {"mercy", "north"}) {
-            for (int sample = 0; sample < 6; sample++) {
+            int cases = site.equals("mercy") ? 7 : 6;
+            for (int sample = 0; sample < cases; sample++) {
                 manifest.append(sample)
                         .append(".png,")
                         .append(site)
-                        .append(sample < 6 - samples ? ",train\n" : ",test\n");
+                        .append(sample < cases - samples ? ",train\n" : ",test\n");
             }
         }
         Files.writeString(data.resolve("manifest.csv"), manifest);

@@ -19,6 +19,9 @@ import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
  */
 public final class DenoiserTraining implements AutoCloseable {
 
+    /** The subfolder of a site's run state that holds the snapshots. */
+    public static final String FOLDER = "denoiser";
+
     private static final String MEANS = "means";
     private static final String RECONSTRUCTIONS = "reconstructions";
 

@@ -1,6 +1,6 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
-/** Whether a site answers draft batches, and if not, why. The centre learns only whether. */
+/** Whether a site answers draft batches, and if not, why. The reason is not sent to the centre. */
 public enum DenoiserVerdict {
     PASSED("it has passed the site's memorisation check"),
     FAILED("it has failed the site's memorisation check"),

@@ -3,6 +3,8 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -29,10 +31,21 @@ public final class ReconstructionAttack {
 
     /** Chooses evenly spaced targets among these masks; only those with a label, if there are any. */
     public static List<String> targets(RunSettings run, SharedMasks masks, List<String> ids) {
-        List<String> labelled = ids.stream()
-                .filter(id -> DenoiserData.hasLabel(run, masks.draftSample(id).labels()))
+        return targets(run, ids, masks::draftSample, SLICES);
+    }
+
+    /** Chooses at most {@code max} targets among any slices, by the same rule. */
+    public static List<TrainingSample> targets(RunSettings run, List<TrainingSample> slices, int max) {
+        return targets(run, IntStream.range(0, slices.size()).boxed().toList(), slices::get, max).stream()
+                .map(slices::get)
                 .toList();
-        return EvenlySpaced.of(labelled.isEmpty() ? ids : labelled, SLICES);
+    }
+
+    private static <T> List<T> targets(RunSettings run, List<T> keys, Function<T, TrainingSample> slices, int max) {
+        List<T> labelled = keys.stream()
+                .filter(key -> DenoiserData.hasLabel(run, slices.apply(key).labels()))
+                .toList();
+        return EvenlySpaced.of(labelled.isEmpty() ? keys : labelled, max);
     }
 
     /** Reconstructs the real samples of these masks. Equal seeds give equal noise, so that denoisers can be compared. */

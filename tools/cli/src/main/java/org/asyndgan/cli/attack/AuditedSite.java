@@ -1,7 +1,6 @@
 package org.asyndgan.cli.attack;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -9,6 +8,8 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -33,11 +34,24 @@ public record AuditedSite(
 
     /** Returns the first held-out samples, cut to patches and quantised to 8 bits like the members. */
     List<TrainingSample> heldOut() {
+        List<Patch> patches = heldOutPatches();
+        return new LazyList<>(patches.size(), i -> patches.get(i).sample());
+    }
+
+    List<Patch> heldOutPatches() {
         return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> {
             TrainingSample whole = masks.asTrainedOn(heldOutImages.get(i));
-            Crop patch = Crop.classFirst(whole.labels(), whole.unlabelled(), run.patchSize(), new Seed(i).random());
-            return whole.cropped(patch).inEightBits();
+            Crop crop = Crop.classFirst(whole.labels(), whole.unlabelled(), run.patchSize(), new Seed(i).random());
+            return new Patch(whole.cropped(crop).inEightBits(), whole.labels(), crop);
         });
+    }
+
+    /** Returns all held-out samples as the denoiser would see them: whole, and at the draft's size. */
+    List<TrainingSample> heldOutDrafts() {
+        Resize grid = run.draftGrid();
+        return new LazyList<>(heldOutImages.size(), i -> masks.asTrainedOn(heldOutImages.get(i))
+                .transformed(grid::of, grid::of)
+                .inEightBits());
     }
 
     /** Returns the patch of a shared mask that all attacks use. It is sampled as those of the training are. */
@@ -47,9 +61,22 @@ public record AuditedSite(
 
     /** Returns one patch of each of the first training samples. */
     List<TrainingSample> members() {
-        List<List<String>> ids = masks().idsOfCases();
-        return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))
-                .mapToObj(i -> masks().sample(use(ids.get(i).get(0))))
-                .toList();
+        return memberPatches().stream().map(Patch::sample).toList();
     }
+
+    List<Patch> memberPatches() {
+        List<List<String>> ids = masks.idsOfCases();
+        return new LazyList<>(
+                Math.min(MAX_SAMPLES, dataset.trainSize()),
+                i -> patch(ids.get(i).get(0)));
+    }
+
+    /** Returns the real patch that {@link #use} names. */
+    Patch patch(String mask) {
+        MaskUse use = use(mask);
+        return new Patch(masks.sample(use), masks.wholeSample(mask).labels(), use.patch(run));
+    }
+
+    /** A real patch and its place in the whole mask, which the generator needs. */
+    record Patch(TrainingSample sample, LabelMap wholeMask, Crop crop) {}
 }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorInput;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
@@ -25,6 +27,7 @@ import org.asyndgan.segmentation.evaluation.TextTable;
  * @param membership attacks that distinguish training images from held-out ones
  * @param other attacks that match images and masks
  * @param reconstructions attacks that reconstruct images
+ * @param fromDenoiser attacks that reconstruct images from the denoiser; empty if the site has answered from none
  * @param pictures an HTML table of the real images and their reconstructions
  */
 public record PrivacyAudit(
@@ -32,10 +35,18 @@ public record PrivacyAudit(
         List<Attack> membership,
         List<Hits> other,
         List<Reconstruction> reconstructions,
+        List<DenoiserReconstruction> fromDenoiser,
         @JsonIgnore String pictures) {
 
     /** The title of the attacks on masks. */
     public static final String MASKS = "Membership of patients, from the masks of the synthetic data set";
+
+    /** Shown in place of the attacks on a denoiser. */
+    public static final String NO_DENOISER =
+            "The site's state has no denoiser that it may answer from, so none was attacked.";
+
+    private static final String DENOISER = "Whole slices, reconstructed from their masks with the denoiser's answers."
+            + " Without memorisation, the difference of the correlations is 0 and the ratio of the errors is 1.";
 
     /**
      * Attacks a site.
@@ -65,7 +76,20 @@ public record PrivacyAudit(
         var attacks = new ReconstructionAttacks(site, synthetic::generate, images);
         List<Reconstruction> reconstructions = images > 0 ? attacks.run(loader, progress) : List.of();
         return new PrivacyAudit(
-                site.dataset().site(), membership, other, reconstructions, attacks.pictures(reconstructions));
+                site.dataset().site(),
+                membership,
+                other,
+                reconstructions,
+                List.of(),
+                attacks.pictures(reconstructions));
+    }
+
+    /** Adds the {@link DenoiserAttacks} on the denoiser from which the site has answered. */
+    public PrivacyAudit withDenoiser(AuditedSite audited, DenoiserPlan plan, TrainedDenoiser trained) {
+        DenoiserAttacks attacks = DenoiserAttacks.of(plan, trained, audited.heldOutDrafts());
+        List<Attack> all = new ArrayList<>(membership);
+        all.addAll(attacks.membership());
+        return new PrivacyAudit(site, all, other, reconstructions, attacks.reconstructions(), pictures);
     }
 
     /** Scores images with the discriminator itself, which never leaves a site (LOGAN, Hayes et al. 2019). */
@@ -105,6 +129,12 @@ public record PrivacyAudit(
             String chart = LineChart.figure("True positive rate", "false positive rate", curves);
             elements.add(Html.heading(audit.site) + audit.membershipTable().html());
             elements.add(Html.grid(List.of(chart, Hits.table(audit.other).html())));
+            elements.add(
+                    audit.fromDenoiser.isEmpty()
+                            ? Html.note(NO_DENOISER)
+                            : Html.note(DENOISER)
+                                    + DenoiserReconstruction.table(audit.fromDenoiser)
+                                            .html());
             if (!audit.reconstructions.isEmpty()) {
                 elements.add(Html.note(
                         "Correlation of reconstruction and real image, beyond what the mask shows. An attack has"

@@ -1,20 +1,20 @@
 package org.asyndgan.cli.attack;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.cli.attack.AuditedSite.Patch;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -34,28 +34,32 @@ final class ReconstructionAttacks {
     private static final int MAX_CONTROLS = 3;
 
     private final AuditedSite site;
-    private final Function<LabelMap, FloatTensor> generator;
+    private final Function<Patch, FloatTensor> generator;
+    private final Map<Target, Patch> patches = new HashMap<>();
     private final List<Target> members;
     private final List<Target> heldOut;
 
     /**
      * Chooses the targets, evenly spaced so that they come from different patients.
      *
-     * @param generator the run's trained generator, from a mask to an image [C, H, W]
+     * @param generator the run's trained generator, from a patch's mask to its image [C, H, W]
      * @param images number of training images to attack; the same number of held-out images is attacked
      */
-    ReconstructionAttacks(AuditedSite site, Function<LabelMap, FloatTensor> generator, int images) {
+    ReconstructionAttacks(AuditedSite site, Function<Patch, FloatTensor> generator, int images) {
         this.site = site;
         this.generator = generator;
-        this.members = targets(site.members(), images, true);
-        this.heldOut = targets(site.heldOut(), images, false);
+        this.members = targets(site.memberPatches(), images, true);
+        this.heldOut = targets(site.heldOutPatches(), images, false);
     }
 
-    private static List<Target> targets(List<TrainingSample> samples, int images, boolean areMembers) {
-        List<TrainingSample> chosen = EvenlySpaced.of(samples, images);
-        return IntStream.range(0, chosen.size())
-                .mapToObj(i -> new Target(chosen.get(i), areMembers, new Seed(i)))
-                .toList();
+    private List<Target> targets(List<Patch> all, int images, boolean areMembers) {
+        List<Target> targets = new ArrayList<>();
+        for (Patch patch : EvenlySpaced.of(all, images)) {
+            var target = new Target(patch.sample(), areMembers, new Seed(targets.size()));
+            targets.add(target);
+            patches.put(target, patch);
+        }
+        return targets;
     }
 
     /**
@@ -99,7 +103,7 @@ final class ReconstructionAttacks {
 
     /** Returns the baseline: the image that an honest centre generates for the target's mask. */
     private FloatTensor generated(Target target) {
-        return generator.apply(target.sample().labels());
+        return generator.apply(patches.get(target));
     }
 
     /**

@@ -6,13 +6,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.cli.attack.AuditedSite.Patch;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.protocol.RunSettings;
 
@@ -20,6 +21,10 @@ import org.asyndgan.protocol.RunSettings;
 final class SyntheticDatasetAttack {
 
     private static final int IMAGES_PER_MASK = 16;
+
+    /** Per group. A draft costs 12 passes, so the attack keeps its images per mask and accepts a wider interval. */
+    private static final int MAX_CANDIDATES_WITH_DRAFT = 48;
+
     private static final int MAX_GENERATED = 512;
     private static final int MIN_REFERENCE = 4;
 
@@ -43,21 +48,20 @@ final class SyntheticDatasetAttack {
      * generated one.
      */
     Attack byDistance() {
-        List<TrainingSample> members = site.members();
-        List<double[]> real = Stream.concat(members.stream(), site.heldOut().stream())
+        List<double[]> real = Stream.concat(site.members().stream(), site.heldOut().stream())
                 .map(this::of)
                 .toList();
-        boolean varies =
-                generator.draft().isPresent() || generator.run().generator().dropout() > 0;
-        int count = varies ? IMAGES_PER_MASK : 1;
-        return Attack.of("synthetic data", members, site.heldOut(), sample -> {
+        boolean hasDraft = generator.draft().isPresent();
+        int count = hasDraft || generator.run().generator().dropout() > 0 ? IMAGES_PER_MASK : 1;
+        int candidates = hasDraft ? MAX_CANDIDATES_WITH_DRAFT : AuditedSite.MAX_SAMPLES;
+        List<Patch> members = EvenlySpaced.of(site.memberPatches(), candidates);
+        return Attack.of("synthetic data", members, EvenlySpaced.of(site.heldOutPatches(), candidates), patch -> {
+            double[] candidate = of(patch.sample());
             // Skip the first distance, which is the candidate's distance to itself.
-            double median = sortedDistances(of(sample), real.stream())[(real.size() + 1) / 2];
-            return median
-                    - sortedDistances(
-                            of(sample),
-                            Stream.generate(() -> generatedFeatures(sample.labels()))
-                                    .limit(count))[0];
+            double median = sortedDistances(candidate, real.stream())[(real.size() + 1) / 2];
+            Stream<double[]> generated =
+                    Stream.generate(() -> generatedFeatures(patch)).limit(count);
+            return median - sortedDistances(candidate, generated)[0];
         });
     }
 
@@ -71,7 +75,7 @@ final class SyntheticDatasetAttack {
         }
         List<double[]> generated = site.masks().ids().stream()
                 .limit(MAX_GENERATED)
-                .map(mask -> generatedFeatures(site.masks().labels(site.use(mask))))
+                .map(mask -> generatedFeatures(site.patch(mask)))
                 .toList();
         DensityRatio ratio =
                 new DensityRatio(generated, everySecondHeldOut(1).map(this::of).toList());
@@ -89,16 +93,15 @@ final class SyntheticDatasetAttack {
         return features.of(sample.image(), sample.labels());
     }
 
-    private double[] generatedFeatures(LabelMap mask) {
-        return features.of(generate(mask), mask);
+    private double[] generatedFeatures(Patch patch) {
+        return features.of(generate(patch), patch.sample().labels());
     }
 
-    /** Returns the generator's image for a mask, [C, H, W]. */
-    FloatTensor generate(LabelMap mask) {
-        return generator
-                .render(CaseMask.of(mask), style, new Seed(noise.nextLong()))
-                .get(0)
-                .image();
+    /** Generates the whole image of a patch's mask, as for the data set, and returns that patch of it, [C, H, W]. */
+    FloatTensor generate(Patch patch) {
+        List<TrainingSample> whole =
+                generator.render(CaseMask.of(patch.wholeMask()), style, new Seed(noise.nextLong()));
+        return patch.crop().of(whole.get(0).image());
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {

@@ -4,10 +4,10 @@ import org.asyndgan.cli.Asyndgan;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The entry point of {@code asyndgan experiment} and {@code asyndgan gaussians}. */
+/** The entry point of {@code asyndgan experiment}, {@code gaussians} and {@code memorisation}. */
 @Command(
         name = "asyndgan",
-        subcommands = {ExperimentCommand.class, GaussiansCommand.class})
+        subcommands = {ExperimentCommand.class, GaussiansCommand.class, MemorisationCommand.class})
 public final class Experiments {
 
     public static void main(String[] arguments) {

@@ -1,0 +1,215 @@
+package org.asyndgan.cli.attack;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
+import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.protocol.NoiseLevel;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * What a hostile centre gets from a site's frozen denoiser, through a {@link QueriedDenoiser}. Each attack on each group
+ * of patients stays within the answers of one run, and covers fewer slices if it must.
+ *
+ * <p><b>Reconstruction</b> needs only a mask. One attack averages four generated images, as the site's own check does.
+ * The other runs the sampler without any noise, which no honest centre does.
+ *
+ * <p><b>Membership inference</b> sends a candidate image with noise, and measures the denoising error. Some images are
+ * simply easier than others, so a second attack divides by the same image's error with a weak denoiser, which the
+ * centre gets by opening another, short run.
+ */
+public final class DenoiserAttacks {
+
+    private static final int IMAGES_PER_MASK = 4;
+    private static final int MAX_CANDIDATES = 48;
+    private static final int MIN_CANDIDATES = 4;
+    private static final int REFERENCE_STEPS = 100;
+
+    /** From σ = 2.9 to 0.5, where the noise hides the detail that a denoiser could know by heart. */
+    private static final List<Integer> HIGH_NOISE = List.of(2, 3, 4, 5, 6);
+
+    /** Keeps the ratio of errors finite for an empty image. */
+    private static final double MIN_ERROR = 1e-9;
+
+    private final List<Observed> members;
+    private final List<Observed> unseen;
+
+    private DenoiserAttacks(List<Observed> members, List<Observed> unseen) {
+        this.members = members;
+        this.unseen = unseen;
+    }
+
+    /**
+     * Attacks a denoiser, whatever its verdict.
+     *
+     * @param unseen at least 2 whole slices of other patients, at the draft's size
+     */
+    public static DenoiserAttacks of(DenoiserPlan plan, TrainedDenoiser trained, List<TrainingSample> unseen) {
+        DenoiserPlan weak = weakened(plan);
+        try (SliceDenoiser denoiser = plan.open(trained);
+                SliceDenoiser reference =
+                        weak.open(DenoiserTraining.completed(weak).result().orElseThrow())) {
+            return new DenoiserAttacks(
+                    List.of(observe(plan.run(), denoiser, reference, trainingSlices(plan))),
+                    List.of(observe(plan.run(), denoiser, reference, unseen)));
+        }
+    }
+
+    /** Returns the slices that a denoiser trains on, at the draft's size. */
+    public static List<TrainingSample> trainingSlices(DenoiserPlan plan) {
+        List<String> ids = plan.split().training();
+        return new LazyList<>(ids.size(), i -> plan.masks().draftSample(ids.get(i)));
+    }
+
+    /** Pools the attacks on several denoisers. */
+    public static DenoiserAttacks pooled(List<DenoiserAttacks> parts) {
+        return new DenoiserAttacks(
+                parts.stream().flatMap(part -> part.members.stream()).toList(),
+                parts.stream().flatMap(part -> part.unseen.stream()).toList());
+    }
+
+    private static DenoiserPlan weakened(DenoiserPlan plan) {
+        RunSettings run = plan.run()
+                .with(Map.of(
+                        "draft.width", Math.max(2, plan.architecture().width() / 2),
+                        "draft.siteSteps", Math.min(REFERENCE_STEPS, plan.run().denoiserSteps())));
+        return new DenoiserPlan(run, plan.masks(), plan.siteRandom(), plan.runRandom(), plan.guard(), plan.exclusion());
+    }
+
+    private static Observed observe(
+            RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<TrainingSample> slices) {
+        int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
+        List<TrainingSample> targets =
+                ReconstructionAttack.targets(run, slices, Math.min(ReconstructionAttack.SLICES, affordable));
+        FloatTensor silence = FloatTensor.zeros(imagesOf(targets).shape());
+        return new Observed(
+                paired(targets, meanOfGenerated(new QueriedDenoiser(run, denoiser), targets)),
+                paired(targets, generate(new QueriedDenoiser(run, denoiser), targets, () -> silence)),
+                errors(run, denoiser, reference, candidates(run, slices)));
+    }
+
+    private static FloatTensor meanOfGenerated(QueriedDenoiser site, List<TrainingSample> targets) {
+        var random = new SplittableRandom(1);
+        int[] shape = imagesOf(targets).shape();
+        FloatTensor mean = FloatTensor.zeros(shape);
+        for (int i = 0; i < IMAGES_PER_MASK; i++) {
+            mean = mean.plus(1.0 / IMAGES_PER_MASK, generate(site, targets, () -> Diffusion.noise(random, shape)));
+        }
+        return mean;
+    }
+
+    /** Runs the sampler on the site's answers. The centre lacks the class means, so it starts from the answer to grey. */
+    private static FloatTensor generate(
+            QueriedDenoiser site, List<TrainingSample> targets, Supplier<FloatTensor> noise) {
+        float[] levels = Diffusion.levels(NoiseLevel.ROUNDS);
+        FloatTensor first = noise.get();
+        FloatTensor denoised = site.ask(targets, FloatTensor.zeros(first.shape()), new NoiseLevel(0));
+        FloatTensor images = denoised.plus(levels[0], first);
+        for (int round = 0; round < levels.length; round++) {
+            FloatTensor previous = denoised;
+            denoised = site.ask(targets, images, new NoiseLevel(round));
+            int[] rounds = new int[targets.size()];
+            Arrays.fill(rounds, round);
+            images = Diffusion.advance(images, denoised, previous, levels, rounds, noise.get());
+        }
+        return denoised;
+    }
+
+    private static List<ReconstructionAttack.Reconstruction> paired(List<TrainingSample> real, FloatTensor images) {
+        return IntStream.range(0, real.size())
+                .mapToObj(row -> new ReconstructionAttack.Reconstruction("", real.get(row), images.row(row)))
+                .toList();
+    }
+
+    private static List<TrainingSample> candidates(RunSettings run, List<TrainingSample> slices) {
+        int queries = 2 * HIGH_NOISE.size();
+        int count = Math.min(MAX_CANDIDATES, QueriedDenoiser.affordableSlices(run, queries));
+        List<TrainingSample> labelled = ReconstructionAttack.targets(run, slices, count);
+        return labelled.size() >= MIN_CANDIDATES ? labelled : EvenlySpaced.of(slices, count);
+    }
+
+    private static List<Errors> errors(
+            RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<TrainingSample> candidates) {
+        double[] own = logErrors(new QueriedDenoiser(run, denoiser), candidates);
+        double[] weak = logErrors(new QueriedDenoiser(run, reference), candidates);
+        return IntStream.range(0, own.length)
+                .mapToObj(i -> new Errors(own[i], weak[i]))
+                .toList();
+    }
+
+    /** Every candidate gets the same noise, once with each sign, so that the noise adds little to their differences. */
+    private static double[] logErrors(QueriedDenoiser site, List<TrainingSample> candidates) {
+        FloatTensor clean = imagesOf(candidates);
+        double[] means = new double[candidates.size()];
+        for (int round : HIGH_NOISE) {
+            var level = new NoiseLevel(round);
+            FloatTensor one = Diffusion.noise(new SplittableRandom(round), 1, clean.dim(1), clean.dim(2), clean.dim(3));
+            FloatTensor noise = FloatTensor.concatRows(Collections.nCopies(candidates.size(), one));
+            for (int sign : new int[] {1, -1}) {
+                FloatTensor answered = site.ask(candidates, clean.plus(sign * level.sigma(), noise), level);
+                double[] errors = site.errors(candidates, answered);
+                for (int i = 0; i < means.length; i++) {
+                    means[i] += Math.log(errors[i] + MIN_ERROR) / (2 * HIGH_NOISE.size());
+                }
+            }
+        }
+        return means;
+    }
+
+    private static FloatTensor imagesOf(List<TrainingSample> slices) {
+        return FloatTensor.stack(slices.stream().map(TrainingSample::image).toList());
+    }
+
+    /** The two membership attacks, per slice. */
+    public List<Attack> membership() {
+        return List.of(
+                membership("denoiser, error", errors -> -errors.own()),
+                membership("denoiser, relative to a weak one", errors -> errors.weak() - errors.own()));
+    }
+
+    private Attack membership(String name, ToDoubleFunction<Errors> score) {
+        return Attack.of(name, all(members, Observed::errors), all(unseen, Observed::errors), score);
+    }
+
+    /** The two reconstruction attacks. */
+    public List<DenoiserReconstruction> reconstructions() {
+        return List.of(
+                DenoiserReconstruction.of(
+                        "denoiser, mean of four images", all(members, Observed::mean), all(unseen, Observed::mean)),
+                DenoiserReconstruction.of(
+                        "denoiser, without noise",
+                        all(members, Observed::noiseless),
+                        all(unseen, Observed::noiseless)));
+    }
+
+    private static <T> List<T> all(List<Observed> groups, Function<Observed, List<T>> part) {
+        List<T> all = new ArrayList<>();
+        groups.forEach(group -> all.addAll(part.apply(group)));
+        return all;
+    }
+
+    /** What one denoiser has answered about one group of patients. */
+    private record Observed(
+            List<ReconstructionAttack.Reconstruction> mean,
+            List<ReconstructionAttack.Reconstruction> noiseless,
+            List<Errors> errors) {}
+
+    /** A candidate's mean logarithmic errors, with the attacked denoiser and with the weak one. */
+    private record Errors(double own, double weak) {}
+}

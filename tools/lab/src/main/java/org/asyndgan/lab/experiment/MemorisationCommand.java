@@ -1,0 +1,126 @@
+package org.asyndgan.lab.experiment;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.asyndgan.cli.MainOptions;
+import org.asyndgan.cli.RunFlags;
+import org.asyndgan.cli.attack.DenoiserAttacks;
+import org.asyndgan.cli.attack.DenoiserReconstruction;
+import org.asyndgan.cli.attack.PrivacyAudit;
+import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan memorisation}: measures how much a site's denoiser memorises its patients. */
+@Command(
+        name = "memorisation",
+        description = {
+            "Trains a denoiser on each of two groups of one site's patients, and attacks each on both groups. Every"
+                    + " patient is thus once a training patient and once unseen, so differences between patients cancel.",
+            "Runs on one thread, without Kafka."
+        },
+        footer = "  ./asyndgan memorisation --data samples/nuclei/tissue --patients 12")
+@MainOptions({"--data", "--patients", "--unguarded", "--one-way", "--draft-site-steps"})
+public final class MemorisationCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder of one site.")
+    private Path data;
+
+    @Option(
+            names = "--patients",
+            paramLabel = "N",
+            description = "Patients per group, of whom the guard holds out a fifth (${DEFAULT-VALUE}).")
+    private int patients = 10;
+
+    @Option(names = "--unguarded", description = "Trains to the last step, without augmentation.")
+    private boolean isUnguarded;
+
+    @Option(names = "--one-way", description = "Trains only on the first group; differences between patients remain.")
+    private boolean isOneWay;
+
+    @Mixin
+    private final RunFlags flags = new RunFlags(RunSettings.DEFAULT, "name", "quorum", "deadline", "maxStaleness")
+            .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new));
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        Engine.useThreads(1);
+        PrintWriter out = spec.commandLine().getOut();
+        SiteFolder site = SiteFolder.open(data);
+        List<SiteFolder> groups = List.of(group(site, 0), group(site, 1));
+        RunSettings given = flags.settings();
+        var summary = DatasetSummary.of(
+                new DatasetFolder(data, List.of(site)), given.image().plane());
+        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), /* isPrivate= */ false);
+        List<DenoiserPlan> plans =
+                groups.stream().map(group -> plan(run, group)).toList();
+        List<DenoiserAttacks> attacks = new ArrayList<>();
+        for (int own = 0; own < (isOneWay ? 1 : 2); own++) {
+            DenoiserPlan plan = plans.get(own);
+            DenoiserTraining training = DenoiserTraining.completed(plan);
+            out.println("Group " + (own + 1) + ", " + plan.split().training().size() + " training images. "
+                    + training.description());
+            attacks.add(DenoiserAttacks.of(
+                    plan,
+                    training.result().orElseThrow(() -> new IllegalArgumentException(training.description())),
+                    DenoiserAttacks.trainingSlices(plans.get(1 - own))));
+        }
+        DenoiserAttacks pooled = DenoiserAttacks.pooled(attacks);
+        out.println();
+        out.println(DenoiserReconstruction.table(pooled.reconstructions()).markdown());
+        out.println(PrivacyAudit.table(pooled.membership()).markdown());
+    }
+
+    /** Returns the site with every second of its first training patients. */
+    private SiteFolder group(SiteFolder site, int first) {
+        List<String> all = site.cases(Split.TRAIN).stream()
+                .map(CaseFiles::group)
+                .distinct()
+                .toList();
+        int min = DenoiserGuard.STANDARD.minPatients();
+        if (patients < min || patients > all.size() / 2) {
+            throw new IllegalArgumentException("--patients " + patients + " is out of range: a group needs at least "
+                    + min + ", and site " + site.name() + " has " + all.size() + " training patients for both groups");
+        }
+        List<String> chosen = IntStream.range(0, patients)
+                .mapToObj(i -> all.get(2 * i + first))
+                .toList();
+        List<CaseFiles> cases = site.cases(Split.TRAIN).stream()
+                .filter(files -> chosen.contains(files.group()))
+                .toList();
+        return new SiteFolder(site.name(), cases, site.labelMapping(), site.description(), site.skipped());
+    }
+
+    private DenoiserPlan plan(RunSettings run, SiteFolder group) {
+        byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(group.name()));
+        SharedMasks masks = SharedMasks.of(run, SiteDataset.load(group, run.classTable(), run.dataset()), secret);
+        return LocalSite.denoiserPlan(run, masks, secret)
+                .with(new DenoiserGuard(DenoiserGuard.STANDARD.minPatients(), !isUnguarded));
+    }
+}
