@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +29,7 @@ class PrivacyAuditIT {
         TinyTraining run = TinyTraining.in(folder);
         // Only mercy has the five training patients that a denoiser needs.
         run.write("mercy", 6);
+        writeTextures(folder.resolve("data/mercy/images"), 7);
         markHeldOut(folder.resolve("data"), 2);
         run.train("audited", "--no-baselines", "--no-live", "--accept=all", "--draft-steps=3");
         Path path = run.runs().resolve("audited");
@@ -61,6 +65,19 @@ class PrivacyAuditIT {
         assertThat(TinyTraining.refused(audit(run))).contains("(ADG-325)");
         assertThat(path.resolve("audit.json")).doesNotExist();
         assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
+    }
+
+    /** Replaces flat images, on which the site's check of its denoiser would compare nothing but resampled edges. */
+    private static void writeTextures(Path images, int count) throws IOException {
+        int side = TinyTraining.SIDE;
+        for (int i = 0; i < count; i++) {
+            var picture = new BufferedImage(side, side, BufferedImage.TYPE_BYTE_GRAY);
+            int[] values =
+                    new SplittableRandom(i).ints((long) side * side, 0, 256).toArray();
+            picture.getRaster().setPixels(0, 0, side, side, values);
+            assertThat(ImageIO.write(picture, "png", images.resolve(i + ".png").toFile()))
+                    .isTrue();
+        }
     }
 
     private String[] audit(TinyTraining run) {
