@@ -24,7 +24,7 @@ import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
 
 /**
- * What a hostile centre gets from a site's frozen denoiser, through a {@link QueriedDenoiser}. Each attack on each group
+ * What a hostile centre gets from a site's frozen denoiser, through a {@code QueriedDenoiser}. Each attack on each group
  * of patients stays within the answers of one run, and covers fewer slices if it must.
  *
  * <p><b>Reconstruction</b> needs only a mask. One attack averages four generated images, as the site's own check does.
