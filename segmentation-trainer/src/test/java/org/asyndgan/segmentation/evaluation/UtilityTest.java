@@ -29,7 +29,7 @@ class UtilityTest {
                 .containsSubsequence(
                         "Dice 0.70 (0.70 to 0.70) on 10 held-out patients",
                         "federated U-Net gives 0.80, clearly more",
-                        "without a GAN give 0.60, clearly less",
+                        "without the refiner give 0.60, clearly less",
                         "own patients, its own images beat the synthetic ones at 2 of 2 sites (by 0.150 on average, clearly at 2)",
                         "hurts at 1 of 2 sites (by 0.020",
                         "helps at 1 of 2 sites (by 0.050",

@@ -256,7 +256,8 @@ class CopyCheckTest {
         Random random = new Random(2);
         List<TrainingSample> samples = IntStream.range(0, 4)
                 .mapToObj(i -> {
-                    IntToDoubleFunction radius = p -> Math.hypot(p / size - 0.4 * size - 3 * i, p % size - 0.5 * size);
+                    IntToDoubleFunction radius =
+                            p -> Math.hypot(Math.floorDiv(p, size) - 0.4 * size - 3 * i, p % size - 0.5 * size);
                     LabelMap rings =
                             LabelMap.generate(size, size, 2, p -> radius.applyAsDouble(p) % (9 + 2 * i) < 4 ? 1 : 0);
                     LabelMap unknown =

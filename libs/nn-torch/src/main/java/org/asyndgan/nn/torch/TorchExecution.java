@@ -2,15 +2,14 @@ package org.asyndgan.nn.torch;
 
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundGraph;
-import org.asyndgan.nn.backend.Execution;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.backend.Weights;
+import org.asyndgan.nn.device.DeviceExecution;
 import org.asyndgan.nn.device.DeviceTraining;
-import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Workspace;
@@ -18,7 +17,7 @@ import org.asyndgan.nn.layer.BatchShape;
 import org.bytedeco.pytorch.Tensor;
 
 /** One network on the device: its weights, the last forward pass and the saved passes. */
-final class TorchExecution implements Execution {
+final class TorchExecution implements DeviceExecution {
 
     private final Libtorch libtorch;
     private final Graph network;
@@ -99,8 +98,8 @@ final class TorchExecution implements Execution {
     }
 
     @Override
-    public Optional<DeviceTraining> onDevice() {
-        return Optional.of(new TorchTraining(libtorch, network, weights));
+    public DeviceTraining training() {
+        return new TorchTraining(libtorch, network, weights);
     }
 
     @Override

@@ -1,9 +1,6 @@
 package org.asyndgan.nn.backend;
 
-import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.device.DeviceTraining;
-import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.NamedTensors;
 
 /**
@@ -28,10 +25,6 @@ public interface Execution extends AutoCloseable {
 
     /** Computes ∂L/∂weights per sample. Overwrites the accumulated gradient and consumes the forward pass. */
     void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use);
-
-    default Optional<DeviceTraining> onDevice() {
-        return Optional.empty();
-    }
 
     Weights weights();
 

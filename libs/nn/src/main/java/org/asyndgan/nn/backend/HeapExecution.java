@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundShape.Bound;
-import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.ParameterVector;

@@ -2,6 +2,7 @@ package org.asyndgan.nn.device;
 
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.loss.HalfLoss;
 
 /**

@@ -10,8 +10,9 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.device.DeviceExecution;
 import org.asyndgan.nn.device.DeviceTraining;
-import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.layer.BatchShape;
@@ -156,7 +157,7 @@ final class GraphNetwork implements Network {
     @Override
     public Optional<DeviceTraining> onDevice() {
         requireOpen();
-        return execution.onDevice();
+        return execution instanceof DeviceExecution device ? Optional.of(device.training()) : Optional.empty();
     }
 
     @Override

@@ -3,8 +3,8 @@ package org.asyndgan.nn.network;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.device.DeviceTraining;
-import org.asyndgan.nn.device.SampleGradientConsumer;
 import org.asyndgan.nn.graph.NamedTensors;
 
 /**

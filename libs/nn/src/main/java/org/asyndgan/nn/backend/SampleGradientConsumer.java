@@ -1,4 +1,4 @@
-package org.asyndgan.nn.device;
+package org.asyndgan.nn.backend;
 
 /** Receives the parameter gradient of each sample of a batch. */
 @FunctionalInterface
