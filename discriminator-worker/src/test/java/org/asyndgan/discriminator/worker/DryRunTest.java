@@ -48,7 +48,7 @@ class DryRunTest {
                 "file,split,patient\n0.png,train,a\n1.png,train,a\n2.png,train,a\n3.png,train,a\n4.png,train,\n");
 
         assertThat(run(Map.of("asyndgan.site.data", data, "asyndgan.site.accept", "all")))
-                .contains("0 of 2 classes", "The policy counts 2 patients");
+                .contains("too few patients to hold some out", "The policy counts 2 patients");
     }
 
     @Test
