@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.DraftSchedule;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -307,7 +308,7 @@ class SiteProfilesTest {
                 site.write(order.substring(s, s + 1));
             }
             runs.add(planned(order.substring(2), order.substring(0, 1), order.substring(1, 2)));
-            runs.add(settings());
+            runs.add(DraftSchedule.DEFAULT.applyTo(settings(), path -> false, 3));
         }
 
         assertThat(runs)
