@@ -57,7 +57,7 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
     ManagedWorkers workers(LocalStack stack) {
         Path images = root.resolve("images");
         for (int i = 0; i < SITES.size(); i++) {
-            Squares.write(images.resolve(SITES.get(i)), 32, 10 * (i + 1), new SplittableRandom(i));
+            Squares.write(images.resolve(SITES.get(i)), 32, 20 * (i + 1), new SplittableRandom(i));
         }
         ClassArchive.ofWorkers().make(); // these workers are restarted many times
         return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
