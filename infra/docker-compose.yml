@@ -130,6 +130,9 @@ services:
       - --steps=${STEPS:-800}
       - --segmentation-steps=${SEGMENTATION_STEPS:-1000}
       - --image-channels=R,G,B
+      # A small draft and data set, as in the demo.
+      - --draft-width=16
+      - --generator-samples=300
       # Sites on one machine are equally fast. Omit this flag for remote sites.
       - --mode=sync
       # Cells have no orientation. Omit this flag for anatomical images.

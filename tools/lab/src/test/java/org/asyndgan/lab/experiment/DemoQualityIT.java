@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class DemoQualityIT {
 
-    /** The demo prints 0.75. Another processor rounds differently, which acts like another seed. */
+    /** The demo prints 0.73. Another processor rounds differently, which acts like another seed. */
     private static final double MIN_DICE = 0.72;
 
     @Test
