@@ -27,7 +27,8 @@ await browser.run(async () => {
   assert.match(await browser.text(page, '#big-sent'), /KiB|MiB/);
   assert.match(await browser.text(page, '#big-received'), /KiB|MiB/);
   await browser.until(page, () => document.querySelectorAll('#batch .probe').length === 2);
-  assert.deepEqual(await browser.widths(page, '.probe img'), [64]);
+  assert.deepEqual(await browser.widths(page, '#batch img, #gallery img'), [64]);
+  assert.deepEqual(await browser.widths(page, '#reconstructions img'), [32]);
   assert.match(await browser.text(page, '#batch'), /yours, most similar/);
   assert.equal(await page.locator('#gallery .probe').count(), 3);
   assert.match(await browser.text(page, '#wire'), /Outgoing: losses on real images\s+not sent/);
