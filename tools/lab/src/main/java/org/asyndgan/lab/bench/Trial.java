@@ -32,7 +32,7 @@ import org.asyndgan.runtime.StopSignal;
 final class Trial {
 
     /** What each process of a site logs after its first step of the denoiser's training. */
-    static final String TRAINING = "Training denoiserStep=";
+    static final String TRAINING = " denoiserStep=";
 
     private static final Duration MAX_STALL = Duration.ofMinutes(5);
     private static final Pattern REPLAYED = Pattern.compile("Started .*replayed=(\\d+)");

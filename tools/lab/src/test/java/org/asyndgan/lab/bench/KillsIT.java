@@ -49,7 +49,7 @@ class KillsIT {
             assertThat(killed.audit().folds()).isEqualTo(2 * STEPS);
             assertThat(Files.readString(run.folder().log("site-west")))
                     .as("the denoiser's training was interrupted")
-                    .containsSubsequence(Trial.TRAINING + "1 ", "Stopped", "Trained used=1")
+                    .containsSubsequence(Trial.TRAINING + "1 ", "Stopped", " used=1 ")
                     .containsOnlyOnce(Trial.TRAINING + "1 ");
             assertThat(killed.recoveries()).isPositive();
             assertThat(killed.replayed()).isPositive();
