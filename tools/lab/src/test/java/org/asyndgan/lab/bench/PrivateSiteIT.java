@@ -63,7 +63,7 @@ class PrivateSiteIT {
         assertThat(ledgerFile.unnamed()).isLessThanOrEqualTo(16);
         StringWriter out = new StringWriter();
         Asyndgan.commandLine().setOut(new PrintWriter(out, true)).execute("privacy", "ledger", ledger.toString());
-        // Batches of 2 out of the 7 training images.
-        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.2857 +" + charged);
+        // Batches of 2 out of the 13 training images; the other 7 of the 20 are held out.
+        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.1538 +" + charged);
     }
 }
