@@ -254,7 +254,8 @@ final class DryRun {
                                 ? "; manifest.csv does not name a patient for each. The policy counts "
                                         + counted(images.patientCount(), "patient")
                                 : " of " + counted(images.patientCount(), "patient"))
-                        + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
+                        + ". Each mask is " + size + " x " + size + " pixels with " + run.classes()
+                        + " classes, and tells the height and width of its image.",
                 body(properties, images) + sliceOrder(properties, run)
                         + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().hasPartialLabels()

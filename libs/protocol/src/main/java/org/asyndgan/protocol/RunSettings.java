@@ -378,7 +378,7 @@ public record RunSettings(
 
     /** The images and masks that the networks see. */
     public record ImageSettings(
-            @Help("Width and height of the masks and of the synthetic images, in pixels") int size,
+            @Help("Side of the square that holds a case in training, in pixels; its padding is not exported") int size,
             @Help("Side of the GAN's training patches, and half that of the U-Nets'; TRANSPOSED uses whole images")
                     int patch,
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
@@ -398,7 +398,8 @@ public record RunSettings(
                     boolean mixedBackground,
             @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
             @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
-            @Help("Typical shorter side of the real pictures in pixels, to which the data set is scaled; 0 if unknown")
+            @Help(
+                            "Typical side of the real pictures in pixels, the longer with RESIZE and else the shorter; 0 if unknown")
                     int sourceSize,
             @Help("Flips and rotations applied to the training samples") Augmentation symmetry,
             @Help("Number of random crops per image") int views) {

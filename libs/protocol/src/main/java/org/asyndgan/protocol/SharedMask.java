@@ -2,6 +2,7 @@ package org.asyndgan.protocol;
 
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 
@@ -13,6 +14,7 @@ import org.asyndgan.imaging.image.PackedLabels;
  * @param incomplete the classes that the real image may show where the mask does not have them
  * @param unknown 1 at each pixel that the discriminator ignores, so that no patch is placed there; empty if there is
  *     none, or if the run has no patches
+ * @param fieldOfView the part of the mask that is not padding; a site without body masks mirrors it into the rest
  */
 public record SharedMask(
         SiteId site,
@@ -20,7 +22,8 @@ public record SharedMask(
         LabelMap labels,
         Optional<SlicePosition> slice,
         Set<Integer> incomplete,
-        Optional<LabelMap> unknown) {
+        Optional<LabelMap> unknown,
+        FieldOfView fieldOfView) {
 
     /** The budget for the {@link #packedBytes} of one site. */
     public static final long MAX_BYTES_PER_SITE = 4L << 30;
@@ -33,7 +36,19 @@ public record SharedMask(
             throw new IllegalArgumentException(
                     "The incomplete classes of a mask must be from 1 to " + (labels.classes() - 1));
         }
+        fieldOfView.requireInside(labels);
         incomplete = Set.copyOf(incomplete);
+    }
+
+    /** Creates a mask without padding. */
+    public SharedMask(
+            SiteId site,
+            String id,
+            LabelMap labels,
+            Optional<SlicePosition> slice,
+            Set<Integer> incomplete,
+            Optional<LabelMap> unknown) {
+        this(site, id, labels, slice, incomplete, unknown, FieldOfView.whole(labels.height(), labels.width()));
     }
 
     /** Creates a fully annotated mask. */

@@ -4,6 +4,7 @@ import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -17,6 +18,7 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param labels the run's classes, without the body
  * @param image in [-1, 1], shape [C, H, W]
  * @param origin provenance, identical for all samples of a data set
+ * @param fieldOfView the part that is exported; outside it, the image is -1 and the labels are background
  */
 public record SyntheticSample(
         GeneratorVersion generatedBy,
@@ -26,7 +28,8 @@ public record SyntheticSample(
         int slice,
         LabelMap labels,
         FloatTensor image,
-        SampleOrigin origin) {
+        SampleOrigin origin,
+        FieldOfView fieldOfView) {
 
     public SyntheticSample {
         if (index < 0 || index >= count) {
@@ -35,15 +38,44 @@ public record SyntheticSample(
         if (slice < 0 || slice > index) {
             throw new IllegalArgumentException("Sample " + index + " cannot be slice " + slice + " of a volume");
         }
+        fieldOfView.requireInside(labels);
+    }
+
+    /** Creates a sample without padding. */
+    public SyntheticSample(
+            GeneratorVersion generatedBy,
+            String id,
+            int index,
+            int count,
+            int slice,
+            LabelMap labels,
+            FloatTensor image,
+            SampleOrigin origin) {
+        this(
+                generatedBy,
+                id,
+                index,
+                count,
+                slice,
+                labels,
+                image,
+                origin,
+                FieldOfView.whole(labels.height(), labels.width()));
     }
 
     /** Creates a sample whose id follows from the origin's seed and the index. */
     public static SyntheticSample of(
-            GeneratorVersion generatedBy, int index, int count, int slice, TrainingSample sample, SampleOrigin origin) {
+            GeneratorVersion generatedBy,
+            int index,
+            int count,
+            int slice,
+            TrainingSample sample,
+            FieldOfView view,
+            SampleOrigin origin) {
         SplittableRandom random =
                 new Seed(origin.seed()).at("release").at("id").at(index).random();
         String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
-        return new SyntheticSample(generatedBy, id, index, count, slice, sample.labels(), sample.image(), origin);
+        return new SyntheticSample(generatedBy, id, index, count, slice, sample.labels(), sample.image(), origin, view);
     }
 
     /** The image and mask as a training sample. */

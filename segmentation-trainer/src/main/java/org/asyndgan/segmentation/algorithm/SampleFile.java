@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
@@ -30,6 +33,10 @@ public final class SampleFile implements AutoCloseable {
     private final RunSettings run;
     private final BitSet stored = new BitSet();
     private final BitSet continuesVolume = new BitSet();
+
+    /** By the index of a case's first sample. */
+    private final NavigableMap<Integer, FieldOfView> views = new TreeMap<>();
+
     private int gathered;
     private SyntheticSample first;
 
@@ -52,6 +59,7 @@ public final class SampleFile implements AutoCloseable {
         if (age < 0) {
             stored.clear();
             continuesVolume.clear();
+            views.clear();
             gathered = 0;
             first = null;
         }
@@ -67,6 +75,9 @@ public final class SampleFile implements AutoCloseable {
         file.write(sample.index(), encode(sample.toTrainingSample()));
         stored.set(sample.index());
         continuesVolume.set(sample.index(), sample.slice() > 0);
+        if (sample.slice() == 0) {
+            views.put(sample.index(), sample.fieldOfView());
+        }
         gathered++;
         if (first == null || sample.index() < first.index()) {
             first = sample;
@@ -109,6 +120,11 @@ public final class SampleFile implements AutoCloseable {
             start = end;
         }
         return volumes;
+    }
+
+    /** The part of one of the {@link #samples} that is not padding. */
+    public FieldOfView fieldOfView(int index) {
+        return views.floorEntry(index).getValue();
     }
 
     @Override

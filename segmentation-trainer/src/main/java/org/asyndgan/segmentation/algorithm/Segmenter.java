@@ -49,17 +49,8 @@ public final class Segmenter {
         }
         for (int z = 0; z < scan.slices(); z++) {
             FloatTensor probabilities = frame.inside(prediction.of(frame.around(images.apply(z))));
-            // One class at a time, so that a large picture needs no [K, H, W] array.
-            float[] best = new float[plane];
-            for (int k = 0; k < classes; k++) {
-                FloatTensor ofClass = original.of(probabilities.rows(k, k + 1));
-                for (int p = 0; p < plane; p++) {
-                    if (ofClass.at(p) > best[p]) {
-                        best[p] = ofClass.at(p);
-                        stacked[z * plane + p] = (byte) k;
-                    }
-                }
-            }
+            LabelMap labels = original.mostLikely(classes, k -> probabilities.rows(k, k + 1));
+            System.arraycopy(labels.toArray(), 0, stacked, z * plane, plane);
         }
         return LabelMap.adopt(scan.slices() * scan.height(), scan.width(), classes, stacked);
     }

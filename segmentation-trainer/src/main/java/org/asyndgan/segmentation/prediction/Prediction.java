@@ -181,10 +181,13 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
         warnings.addAll(NameCheck.ofChannels(scan, run.dataset()).findings());
         scan.volume().ifPresent(volume -> volume.remarks().forEach(remark -> warnings.add(remark + ".")));
-        double ratio = (double) Math.min(scan.height(), scan.width()) / image.sourceSize();
-        boolean isResized = image.spacing() == 0 && (image.fit() == Fit.RESIZE || image.loadSize() > 0);
+        boolean isWhole = image.fit() == Fit.RESIZE;
+        int side = isWhole ? Math.max(scan.height(), scan.width()) : Math.min(scan.height(), scan.width());
+        double ratio = (double) side / image.sourceSize();
+        boolean isResized = image.spacing() == 0 && (isWhole || image.loadSize() > 0);
         if (isResized && image.sourceSize() > 0 && Math.max(ratio, 1 / ratio) > MAX_SIZE_RATIO) {
-            warnings.add("Some images are not about " + image.sourceSize() + " pixels on the shorter side, as the"
+            warnings.add("Some images are not about " + image.sourceSize() + " pixels on the "
+                    + (isWhole ? "longer" : "shorter") + " side, as the"
                     + " training images were, and have been resized to that. If they show a larger or smaller field at"
                     + " the same magnification, these masks are poor: repeat with --keep-scale.");
         }

@@ -71,7 +71,8 @@ public final class GenerateCommand implements Runnable {
     @Option(
             names = "--masks",
             paramLabel = "DIR",
-            description = "Your own label files, with the run's label values, instead of new masks.")
+            description =
+                    "Your own label files, with the run's label values, instead of new masks. Each image gets the name and grid of its mask.")
     private Optional<Path> masks = Optional.empty();
 
     @Mixin
@@ -94,8 +95,9 @@ public final class GenerateCommand implements Runnable {
                 CaseRenderer renderer = CaseRenderer.open(run, file.weights());
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
             screen.stage("Preparing the masks, with seed " + seed);
-            List<FurtherCases.Case> requested = masks.isPresent()
-                    ? withOwnMasks(further)
+            Optional<MaskFolder> own = masks.map(path -> new MaskFolder(path, labels.mapping()));
+            List<FurtherCases.Case> requested = own.isPresent()
+                    ? withOwnMasks(further, own.get())
                     : further.withNewMasks(cases.orElse(100), requiredClasses(run));
             List<FurtherCases.Case> planned = new ArrayList<>();
             for (FurtherCases.Case one : requested) {
@@ -105,7 +107,7 @@ public final class GenerateCommand implements Runnable {
             screen.stage("Generating the images");
             render(further, planned, renderer, samples, screen);
             screen.stage("Writing the data set");
-            folder.write(samples, run.with("generator.realMasks", masks.isPresent()), List.of(), appendix());
+            folder.write(samples, run.with("generator.realMasks", masks.isPresent()), List.of(), appendix(), own);
             screen.note("The data set is in " + folder.path() + "; to train nnU-Net on it:");
             screen.note(folder.nnUNet(folder.run()));
         }
@@ -150,15 +152,14 @@ public final class GenerateCommand implements Runnable {
         return classes.stream().map(known::get).toList();
     }
 
-    private List<FurtherCases.Case> withOwnMasks(FurtherCases further) {
+    private List<FurtherCases.Case> withOwnMasks(FurtherCases further, MaskFolder folder) {
         RunSettings run = further.file().run();
-        MaskFolder folder = new MaskFolder(masks.orElseThrow(), labels.mapping());
         List<Path> files = folder.files();
         if (cases.orElse(files.size()) < files.size()) {
             throw new IllegalArgumentException("--cases " + cases.get() + " would leave out some of the " + files.size()
                     + " masks; raise it, or remove files");
         }
-        return new LazyList<>(cases.orElse(files.size()), number -> {
+        return new LazyList<>(folder.caseNames(cases.orElse(files.size())).size(), number -> {
             Path path = files.get(number % files.size());
             return further.withLabels(
                     folder.read(
@@ -181,7 +182,14 @@ public final class GenerateCommand implements Runnable {
             int first = samples.gathered();
             renderer.render(one.mask(), one.style(), further.seed().at(number), sample -> {
                 int index = samples.gathered();
-                samples.add(SyntheticSample.of(file.version(), index, count, index - first, sample, file.origin()));
+                samples.add(SyntheticSample.of(
+                        file.version(),
+                        index,
+                        count,
+                        index - first,
+                        sample,
+                        one.mask().fieldOfView(),
+                        file.origin()));
                 screen.progress("images", samples.gathered(), count, "");
                 return true;
             });
@@ -194,7 +202,7 @@ public final class GenerateCommand implements Runnable {
                 + (style.isPresent() ? "the style of one site" : "mixed styles")
                 + "; the shares above are those of the run's own data set. "
                 + (masks.isPresent()
-                        ? "The labels were supplied by the user, and are used in the order of their file names."
+                        ? "The labels were supplied by the user, and each case has the name, size, spacing and position of its label file, whatever is said above."
                         : "The masks are built from the run's new masks.")
                 + (classes.isEmpty() ? "" : " Every case contains: " + String.join(", ", classes) + ".") + "\n";
     }

@@ -58,6 +58,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     static RunFlags runFlags(String... withoutFlag) {
         return new RunFlags(RunSettings.DEFAULT, withoutFlag)
+                .showing("from the data", "image.size")
                 .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new));
     }
 

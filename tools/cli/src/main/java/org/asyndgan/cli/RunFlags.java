@@ -43,8 +43,7 @@ public final class RunFlags {
                     "patch",
                     "body",
                     "sourceSize",
-                    "symmetry",
-                    "views")
+                    "symmetry")
             .map(name -> "image." + name)
             .toList();
 

@@ -30,7 +30,7 @@ public final class TrainCommand implements Callable<Integer> {
             names = "--hours",
             paramLabel = "X",
             description =
-                    "Time budget in hours; the image size, the draft and the steps of a new run are chosen to fit (default: at most 1).")
+                    "Time budget in hours; the patches, the draft and the steps of a new run are chosen to fit (default: at most 1).")
     private Double hours;
 
     @Option(
@@ -44,14 +44,8 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Mixin
     private final RunFlags flags = LocalOptions.runFlags(LocalOptions.DEFAULTS)
-            .showing(
-                    "chosen to fit --hours",
-                    "steps",
-                    "image.size",
-                    "draft.size",
-                    "draft.width",
-                    "draft.steps",
-                    "draft.siteSteps");
+            .showing("from the data", "image.size")
+            .showing("chosen to fit --hours", "steps", "draft.size", "draft.width", "draft.steps", "draft.siteSteps");
 
     @Override
     public Integer call() {

@@ -79,7 +79,7 @@ class OwnCasesTest {
     }
 
     @Test
-    void convertsPicturesToTheChannelsAndScaleOfTheDataSet() throws IOException {
+    void convertsPicturesToTheChannelsOfTheDataSetAndKeepsTheirSize() throws IOException {
         TestSamples.export(
                 root,
                 TestSamples.PICTURES.with(Map.of("image.channels", List.of("R", "G", "B"), "image.sourceSize", 32)),
@@ -97,7 +97,7 @@ class OwnCasesTest {
                         .getWidth())
                 .isEqualTo(45);
         var label = ImageIO.read(out.resolve("labelsTr/trinity_a.png").toFile()).getRaster();
-        assertThat(List.of(label.getWidth(), label.getSample(31, 31, 0))).containsExactly(32, 2);
+        assertThat(List.of(label.getWidth(), label.getSample(63, 63, 0))).containsExactly(64, 2);
     }
 
     @Test

@@ -88,7 +88,7 @@ class PredictionTest {
 
     @Test
     void scalesImagesAsInTrainingAndScalesMasksBack() throws IOException {
-        learn(1, Fit.RESIZE, 0, 0, 1);
+        learn(1, Fit.CROP, SIDE, 0, 1);
         save(square(SIDE * 3, SIDE * 2, false), "one.jpg");
 
         assertThat(predict().exitCode()).isZero();

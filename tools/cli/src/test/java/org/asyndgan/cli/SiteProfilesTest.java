@@ -281,10 +281,11 @@ class SiteProfilesTest {
                             .toFile());
         }
 
-        String report = inspect();
+        String report = inspect("--image-size=64");
 
+        assertThat(inspect()).doesNotContain("lost-class");
         assertThat(report).containsOnlyOnce("[lost-class]").contains("class 2 is narrower");
-        assertThat(firstMask(planned("a")).histogram()[2]).isZero();
+        assertThat(firstMask(planned("a", "--image-size=64")).histogram()[2]).isZero();
         String finer = advice(report, "--image-size");
         assertThat(inspect(finer)).doesNotContain("lost-class");
         assertThat(firstMask(planned("a", finer)).histogram()[2]).isPositive();

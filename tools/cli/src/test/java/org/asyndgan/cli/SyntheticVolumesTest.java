@@ -225,14 +225,15 @@ class SyntheticVolumesTest {
     }
 
     @Test
-    void generatesTheImageOfAUsersMaskInsideABodyAtTheSpacingOfTheRun() throws IOException {
+    void generatesTheImageOfAUsersMaskInsideABody() throws IOException {
         TestVolume.Values box = (x, y, z) -> x / 8 == 2 && y / 12 == 2 && z / 2 == 2 ? 1 : 0;
-        TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * box.at(x / 2, y / 2, z / 3))
+        TestVolume.Values fine = (x, y, z) -> box.at(x / 2, y / 2, z / 3);
+        TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * fine.at(x, y, z))
                 .write(folder.resolve("own/a.nrrd"));
 
         Path out = generate("mine", "--masks=" + folder.resolve("own"), "--style=mercy", "--seed=1");
 
-        assertThat(labelsIn(out)).containsExactly(TestVolume.of(SIZE, SPACING, box));
+        assertThat(labelsIn(out)).containsExactly(TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), fine));
         TrainingSample slice = new SyntheticFolder(out).samples().get(4);
         assertThat(slice.image().at(0)).isEqualTo(-1);
         assertThat(tissueOf(slice)).isBetween(-0.1, 0.6);
@@ -250,7 +251,7 @@ class SyntheticVolumesTest {
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(20, 20, 3), labels(0))))
                 .contains("spacing", "ADG-716");
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(6, 6, 3), labels(0))))
-                .contains("outside that square", "ADG-716");
+                .contains("is 144 x 144 pixels", "ADG-716");
         assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x + y < 4 ? LESION : 0)))
                 .contains("outside the bodies", "ADG-716");
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 300), labels(0))))

@@ -30,6 +30,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.inspect.SiteProfile;
@@ -50,6 +51,9 @@ import org.asyndgan.protocol.SyntheticBatch;
  * <p>An id is a truncated SHA-256 hash of the site's secret and a counter. It reveals nothing about file, patient or
  * order without the secret, and it is stable across restarts.
  *
+ * <p>Cases are padded to the run's square. With body masks, the padding is air like any other. Without them, the generator
+ * could not tell it from the tissue in class 0 and would paint black frames, so images and masks are mirrored into it.
+ *
  * <p>Immutable and thread-safe: every call decodes its samples into new arrays.
  */
 public final class SharedMasks {
@@ -61,6 +65,7 @@ public final class SharedMasks {
 
     private final RunSettings run;
     private final boolean usesMixedBackground;
+    private final boolean hasBodies;
     private final SiteId site;
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
@@ -82,6 +87,7 @@ public final class SharedMasks {
         // patients.
         this.usesMixedBackground =
                 run.image().mixedBackground() && dataset.patientsWithAllClasses() < SiteProfile.MIN_PATIENTS;
+        this.hasBodies = dataset.hasBodies();
         this.site = site;
         this.dataset = dataset;
 
@@ -103,6 +109,7 @@ public final class SharedMasks {
     private SharedMasks(SharedMasks masks) {
         this.run = masks.run;
         this.usesMixedBackground = masks.usesMixedBackground;
+        this.hasBodies = masks.hasBodies;
         this.site = masks.site;
         this.dataset = masks.dataset;
         this.views.putAll(masks.views);
@@ -215,12 +222,49 @@ public final class SharedMasks {
 
     private SharedMask shared(String id) {
         View view = views.get(id);
-        LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
-        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole());
+        LabelMap mask = mask(view, whole());
+        Unlabelled unlabelled = unlabelled(view, whole());
         Optional<LabelMap> unknown = run.hasPatches()
                 ? Optional.ofNullable(unknownToGan(unlabelled, mask).pixelsOrNull())
                 : Optional.empty();
-        return new SharedMask(site, id, mask, view.slice(), incompleteClasses(unlabelled, mask), unknown);
+        return new SharedMask(
+                site,
+                id,
+                mask,
+                view.slice(),
+                incompleteClasses(unlabelled, mask),
+                unknown,
+                dataset.fieldOfView(view.caseIndex()));
+    }
+
+    private boolean isMirrored(View view) {
+        return !hasBodies && frame(view).hasPadding();
+    }
+
+    private Frame frame(View view) {
+        return dataset.fieldOfView(view.caseIndex()).in(run.image().size());
+    }
+
+    private LabelMap mask(View view, Crop patch) {
+        return isMirrored(view)
+                ? patch.of(frame(view).mirrored(dataset.mask(view.caseIndex(), view.seed())))
+                : dataset.mask(view.caseIndex(), view.seed(), patch);
+    }
+
+    private Unlabelled unlabelled(View view, Crop patch) {
+        return isMirrored(view)
+                ? dataset.unlabelled(view.caseIndex(), view.seed(), whole())
+                        .transformed(unknown -> patch.of(frame(view).mirrored(unknown)))
+                : dataset.unlabelled(view.caseIndex(), view.seed(), patch);
+    }
+
+    private TrainingSample eightBitSample(View view, Crop patch) {
+        Frame frame = frame(view);
+        return isMirrored(view)
+                ? dataset.eightBitSample(view.caseIndex(), view.seed(), whole())
+                        .transformed(frame::mirrored, frame::mirrored)
+                        .cropped(patch)
+                : dataset.eightBitSample(view.caseIndex(), view.seed(), patch);
     }
 
     private Set<Integer> incompleteClasses(Unlabelled unlabelled, LabelMap mask) {
@@ -273,15 +317,15 @@ public final class SharedMasks {
             return use;
         }
         View view = views.get(mask);
-        LabelMap labels = dataset.mask(view.caseIndex(), view.seed());
-        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), whole());
+        LabelMap labels = mask(view, whole());
+        Unlabelled unlabelled = unlabelled(view, whole());
         return use.withRandomPatch(run, labels, unknownToGan(unlabelled, labels), random);
     }
 
     /** Returns a mask's patch in the orientation in which it was used. */
     public LabelMap labels(MaskUse use) {
         View view = views.get(use.mask());
-        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed(), use.sourcePatch(run)));
+        return new Dihedral(use.flip()).of(mask(view, use.sourcePatch(run)));
     }
 
     /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
@@ -296,15 +340,14 @@ public final class SharedMasks {
     private TrainingSample sampleOf(FloatTensor synthetic, MaskUse use) {
         View view = views.get(use.mask());
         LabelMap labels = labels(use);
-        Unlabelled unlabelled = dataset.unlabelled(view.caseIndex(), view.seed(), use.sourcePatch(run))
-                .transformed(new Dihedral(use.flip())::of);
+        Unlabelled unlabelled = unlabelled(view, use.sourcePatch(run)).transformed(new Dihedral(use.flip())::of);
         return new TrainingSample(synthetic, labels, unknownToGan(unlabelled, labels));
     }
 
     /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */
     public TrainingSample sample(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample sample = dataset.eightBitSample(view.caseIndex(), view.seed(), use.sourcePatch(run));
+        TrainingSample sample = eightBitSample(view, use.sourcePatch(run));
         Dihedral symmetry = new Dihedral(use.flip());
         return asTrainedOn(sample).transformed(symmetry::of, symmetry::of);
     }
@@ -312,7 +355,13 @@ public final class SharedMasks {
     /** Returns the whole real sample of a mask as it was shared, with the image quantised to 8 bits. */
     public TrainingSample wholeSample(String mask) {
         View view = views.get(mask);
-        return asTrainedOn(dataset.eightBitSample(view.caseIndex(), view.seed(), whole()));
+        return asTrainedOn(eightBitSample(view, whole()));
+    }
+
+    /** Returns the {@link #wholeSample} with black padding, like the samples of a data set. */
+    public TrainingSample clearedSample(String mask) {
+        Frame frame = frame(views.get(mask));
+        return wholeSample(mask).transformed(frame::cleared, frame::cleared);
     }
 
     /** Returns the whole real sample of a mask at the draft's size, with the image quantised to 8 bits. */
@@ -328,7 +377,9 @@ public final class SharedMasks {
     private TrainingSample readDraftSample(String mask) {
         View view = views.get(mask);
         FloatTensor image = dataset.sample(view.caseIndex(), view.seed()).image();
-        return draftSampleOf(new MaskUse(mask, 0), run.draftGrid().of(image));
+        return draftSampleOf(
+                new MaskUse(mask, 0),
+                run.draftGrid().of(isMirrored(view) ? frame(view).mirrored(image) : image));
     }
 
     /** Each image of a draft batch, [B, C, N, N], with its whole mask at the draft's size. Missing channels are blank. */
@@ -341,8 +392,8 @@ public final class SharedMasks {
     /** Flips a mask before resampling it, as the centre does. */
     private TrainingSample draftSampleOf(MaskUse use, FloatTensor image) {
         View view = views.get(use.mask());
-        LabelMap mask = dataset.mask(view.caseIndex(), view.seed());
-        Unlabelled unknown = unknownToGan(dataset.unlabelled(view.caseIndex(), view.seed(), whole()), mask);
+        LabelMap mask = mask(view, whole());
+        Unlabelled unknown = unknownToGan(unlabelled(view, whole()), mask);
         UnaryOperator<LabelMap> toDraft = labels -> run.draftGrid().of(new Dihedral(use.flip()).of(labels));
         return new TrainingSample(dataset.blanked(image, -1), toDraft.apply(mask), unknown.transformed(toDraft));
     }

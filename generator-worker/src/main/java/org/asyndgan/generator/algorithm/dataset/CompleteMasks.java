@@ -106,13 +106,14 @@ final class CompleteMasks {
     private CaseMask withClasses(CaseMask mask, CaseMask donor, BitSet classes) {
         int tissue = run.image().body() && mask.contains(BodyMask.BODY) ? BodyMask.BODY : 0;
         return CaseMask.generate(mask.depth(), z -> {
-            LabelMap own = mask.slice(z).mapped(k -> classes.get(k) ? tissue : k);
-            LabelMap other = donor.slice((int) ((z + 0.5) * donor.depth() / mask.depth()));
-            return LabelMap.generate(
-                    own.height(),
-                    own.width(),
-                    own.classes(),
-                    p -> own.at(p) == tissue && classes.get(other.at(p)) ? other.at(p) : own.at(p));
-        });
+                    LabelMap own = mask.slice(z).mapped(k -> classes.get(k) ? tissue : k);
+                    LabelMap other = donor.slice((int) ((z + 0.5) * donor.depth() / mask.depth()));
+                    return LabelMap.generate(
+                            own.height(),
+                            own.width(),
+                            own.classes(),
+                            p -> own.at(p) == tissue && classes.get(other.at(p)) ? other.at(p) : own.at(p));
+                })
+                .within(mask.fieldOfView());
     }
 }

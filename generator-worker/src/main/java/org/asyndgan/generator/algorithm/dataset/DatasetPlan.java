@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
-import org.asyndgan.generator.algorithm.mask.MaskModel;
 import org.asyndgan.generator.algorithm.mask.SharedCase;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
@@ -116,7 +116,7 @@ public final class DatasetPlan {
 
     private List<CaseMask> templateMasks() {
         return new LazyList<>(templates.size(), i -> realMask(templates.get(i))
-                .map(templates.get(i).flip()::of));
+                .flipped(templates.get(i).flip()));
     }
 
     /** Returns a view that builds a new mask for each case, even if the data set has the real ones. */
@@ -127,7 +127,7 @@ public final class DatasetPlan {
             firstOfSite.put(site, all.size());
             IntStream.range(0, cases.size()).forEach(i -> all.add(new Template(site, i, new Dihedral(0))));
         });
-        var model = new MaskModel(
+        var model = new FramedMaskModel(
                 new LazyList<>(all.size(), i -> {
                     progress.run();
                     return realMask(all.get(i));
@@ -139,7 +139,7 @@ public final class DatasetPlan {
             Template template = templates.get(number);
             progress.run();
             return model.sample(firstOfSite.get(template.site()) + template.index(), number)
-                    .map(template.flip()::of);
+                    .flipped(template.flip());
         });
     }
 

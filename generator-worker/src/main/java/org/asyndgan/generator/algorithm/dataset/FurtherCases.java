@@ -11,7 +11,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.Style;
-import org.asyndgan.generator.algorithm.mask.MaskModel;
+import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
 import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
@@ -45,7 +45,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         List<CaseMask> masks = file.masks();
         Predicate<CaseMask> hasRequired = mask -> required.stream().allMatch(mask::contains);
         List<Integer> templates = examples(hasRequired);
-        var model = new MaskModel(masks, run.sliceDistance(), run.image().body(), seed.at("masks"));
+        var model = new FramedMaskModel(masks, run.sliceDistance(), run.image().body(), seed.at("masks"));
         return new LazyList<>(count, number -> {
             for (int attempt = 0; attempt < MAX_ATTEMPTS && !templates.isEmpty(); attempt++) {
                 int template = templates.get((number + attempt) % templates.size());
@@ -101,11 +101,12 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
                                 + " orientation and field of view of the sites' scans."));
         return new Case(
                 CaseMask.generate(labels.depth(), z -> {
-                    LabelMap outline = body.slice(z);
-                    return BodyMask.added(
-                            labels.slice(z),
-                            new BinaryImage(outline.height(), outline.width(), p -> outline.at(p) > 0));
-                }),
+                            LabelMap outline = body.slice(z);
+                            return BodyMask.added(
+                                    labels.slice(z),
+                                    new BinaryImage(outline.height(), outline.width(), p -> outline.at(p) > 0));
+                        })
+                        .within(labels.fieldOfView()),
                 chosen);
     }
 
@@ -130,7 +131,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         Optional<CaseMask> best = Optional.empty();
         double highest = MIN_COVERAGE;
         for (int i = 0; i < candidates.size() && highest < GOOD_COVERAGE; i++) {
-            CaseMask body = centred(candidates.get(i), labels.depth());
+            CaseMask body = centred(BodyMask.continued(candidates.get(i)), labels.depth());
             double coverage = coverage(labels, body);
             if (coverage > highest) {
                 best = Optional.of(body);

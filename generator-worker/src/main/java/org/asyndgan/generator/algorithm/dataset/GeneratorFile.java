@@ -13,6 +13,7 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -118,9 +119,11 @@ public record GeneratorFile(
         int side = run.image().size();
         return new LazyList<>(
                 examples.size(),
-                i -> new CaseMask(examples.get(i).slices().stream()
-                        .map(runs -> new PackedLabels(side, side, run.classes(), runs))
-                        .toList()));
+                i -> new CaseMask(
+                        examples.get(i).slices().stream()
+                                .map(runs -> new PackedLabels(side, side, run.classes(), runs))
+                                .toList(),
+                        examples.get(i).fieldOfView()));
     }
 
     /** Returns a site's style; throws {@link IllegalArgumentException} if the generator has none of that name. */
@@ -133,7 +136,7 @@ public record GeneratorFile(
     }
 
     /** A new mask as {@link PackedLabels}, and the style that the data set gave it. */
-    public record Example(SiteId style, List<byte[]> slices) {}
+    public record Example(SiteId style, List<byte[]> slices, FieldOfView fieldOfView) {}
 
     /** The JSON part of the file. */
     record Contents(

@@ -11,6 +11,7 @@ import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
@@ -53,9 +54,10 @@ public final class SyntheticDataset {
         Writer writer = new Writer(count, consumer);
         for (int number = 0; number < plan.masks().size(); number++) {
             Style style = generator.style(plan.style(number));
+            CaseMask mask = plan.masks().get(number);
             writer.slice = 0;
-            if (!renderer.render(
-                    plan.masks().get(number), style, seed.at("noise").at(number), writer::add)) {
+            writer.view = mask.fieldOfView();
+            if (!renderer.render(mask, style, seed.at("noise").at(number), writer::add)) {
                 return false;
             }
         }
@@ -75,11 +77,11 @@ public final class SyntheticDataset {
         long bytes = 0;
         for (int index : new Seed(run.seed()).at("examples").permutation(masks.size())) {
             if (bytes < MAX_EXAMPLE_BYTES && examples.size() < MAX_EXAMPLES) {
+                CaseMask mask = masks.get(index);
                 var example = new GeneratorFile.Example(
                         plan.style(index),
-                        masks.get(index).packed().stream()
-                                .map(PackedLabels::toArray)
-                                .toList());
+                        mask.packed().stream().map(PackedLabels::toArray).toList(),
+                        mask.fieldOfView());
                 examples.add(example);
                 bytes += example.slices().stream()
                         .mapToLong(slice -> slice.length + 4)
@@ -139,6 +141,7 @@ public final class SyntheticDataset {
         private final List<SyntheticSample> pending = new ArrayList<>();
         private int index;
         private int slice;
+        private FieldOfView view;
 
         Writer(int count, Predicate<List<SyntheticSample>> consumer) {
             this.count = count;
@@ -146,7 +149,7 @@ public final class SyntheticDataset {
         }
 
         boolean add(TrainingSample sample) {
-            pending.add(SyntheticSample.of(generator.version(), index++, count, slice++, sample, origin));
+            pending.add(SyntheticSample.of(generator.version(), index++, count, slice++, sample, view, origin));
             if (pending.size() < SAMPLES_PER_WRITE && index < count) {
                 return true;
             }

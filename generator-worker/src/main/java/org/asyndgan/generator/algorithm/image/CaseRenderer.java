@@ -13,6 +13,7 @@ import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
@@ -74,7 +75,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
     }
 
     /**
-     * Generates the slices of a case in order. Their labels are without the body class.
+     * Generates the slices of a case in order. Their labels are without the body class, and their padding is black.
      *
      * @param mask with the run's classes; its body is ignored if the style has none
      * @param consumer returns false to stop
@@ -82,9 +83,13 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
      */
     public boolean render(CaseMask mask, Style style, Seed seed, Predicate<TrainingSample> consumer) {
         ClassLayout layout = run.classLayout();
+        Frame frame = mask.frame();
+        // The networks have learnt from masks that the sites padded in this way.
         List<LabelMap> shown = new LazyList<>(
                 mask.depth(),
-                z -> style.hasBodies() ? mask.slice(z) : layout.toClasses(layout.toLabels(mask.slice(z))));
+                z -> style.hasBodies()
+                        ? mask.slice(z)
+                        : frame.mirrored(layout.toClasses(layout.toLabels(mask.slice(z)))));
         Optional<DraftSampler> sampler = draft.map(own -> DraftSampler.ofVolume(run, own, style, seed.at("draft")));
         int z = 0;
         for (List<LabelMap> pass : LazyList.partition(shown, SLICES_PER_PASS)) {
@@ -96,7 +101,8 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
                 Condition condition = drafts.isPresent()
                         ? GeneratorInput.withDraft(run, slice, drafts.get().get(row), Crop.whole(slice), style, noise)
                         : GeneratorInput.withoutDraft(run, slice, style.site(), seed.value());
-                if (!consumer.test(new TrainingSample(image(condition, slice, style), layout.toLabels(slice)))) {
+                var sample = new TrainingSample(image(condition, slice, style), layout.toLabels(slice));
+                if (!consumer.test(sample.transformed(frame::cleared, frame::cleared))) {
                     return false;
                 }
             }

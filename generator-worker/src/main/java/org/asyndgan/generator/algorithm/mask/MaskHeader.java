@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.Optional;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SlicePosition;
@@ -23,6 +24,7 @@ record MaskHeader(
         long offset,
         int height,
         int width,
+        FieldOfView view,
         int classes,
         boolean hasUnknown,
         Optional<SlicePosition> slice,
@@ -37,6 +39,7 @@ record MaskHeader(
                 offset,
                 labels.height(),
                 labels.width(),
+                mask.fieldOfView(),
                 labels.classes(),
                 mask.unknown().isPresent(),
                 mask.slice(),
@@ -50,6 +53,9 @@ record MaskHeader(
             out.writeLong(offset);
             out.writeInt(height);
             out.writeInt(width);
+            for (int side : new int[] {view.height(), view.width(), view.sourceHeight(), view.sourceWidth()}) {
+                out.writeInt(side);
+            }
             out.writeInt(classes);
             out.writeBoolean(hasUnknown);
             out.writeBoolean(slice.isPresent());
@@ -71,13 +77,14 @@ record MaskHeader(
             long offset = in.readLong();
             int height = in.readInt();
             int width = in.readInt();
+            var view = new FieldOfView(in.readInt(), in.readInt(), in.readInt(), in.readInt());
             int classes = in.readInt();
             boolean hasUnknown = in.readBoolean();
             Optional<SlicePosition> slice = in.readBoolean()
                     ? Optional.of(new SlicePosition(in.readLong(), in.readInt(), in.readDouble()))
                     : Optional.empty();
             BitSet incomplete = BitSet.valueOf(in.readNBytes(in.available()));
-            return new MaskHeader(id, offset, height, width, classes, hasUnknown, slice, incomplete);
+            return new MaskHeader(id, offset, height, width, view, classes, hasUnknown, slice, incomplete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,6 +19,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Resize;
@@ -282,23 +283,29 @@ public final class MaskLibrary {
     private SharedCase caseOf(List<Integer> slots) {
         BitSet incomplete = new BitSet();
         slots.forEach(slot -> incomplete.or(header(slot).incomplete()));
-        return new SharedCase(new CaseMask(slots.stream().map(this::packed).toList()), incomplete);
+        CaseMask mask = new CaseMask(slots.stream().map(this::packed).toList());
+        return new SharedCase(mask.within(header(slots.get(0)).view()), incomplete);
     }
 
     /** Stores new masks of the run's shape beside the shared ones, and returns a view of them. */
     public List<CaseMask> keep(List<CaseMask> masks) {
-        List<int[]> slots = masks.stream()
-                .map(mask -> mask.packed().stream()
-                        .map(PackedLabels::toArray)
-                        .mapToInt(store::add)
-                        .toArray())
-                .toList();
+        List<int[]> slots = new ArrayList<>();
+        List<FieldOfView> views = new ArrayList<>();
+        for (CaseMask mask : masks) {
+            slots.add(mask.packed().stream()
+                    .map(PackedLabels::toArray)
+                    .mapToInt(store::add)
+                    .toArray());
+            views.add(mask.fieldOfView());
+        }
         int side = run.image().size();
         return new LazyList<>(
                 slots.size(),
-                index -> new CaseMask(Arrays.stream(slots.get(index))
-                        .mapToObj(slot -> new PackedLabels(side, side, run.classes(), store.get(slot)))
-                        .toList()));
+                index -> new CaseMask(
+                        Arrays.stream(slots.get(index))
+                                .mapToObj(slot -> new PackedLabels(side, side, run.classes(), store.get(slot)))
+                                .toList(),
+                        views.get(index)));
     }
 
     private int store(SharedMask mask, long offset) {

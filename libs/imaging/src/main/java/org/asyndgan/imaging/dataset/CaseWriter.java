@@ -49,19 +49,20 @@ public record CaseWriter(Path folder, String suffix) {
     }
 
     /**
-     * Writes samples as the slices of one volume, in the run's plane and spacing and in exported units.
+     * Writes samples of one size as the slices of one volume, in the run's plane and spacing and in exported units.
      *
      * @param sliceSpacing in mm; 0 for unrelated samples
      */
     public void stack(String name, List<TrainingSample> samples, DatasetSettings run, double sliceSpacing)
             throws IOException {
         Path label = newLabel(name, NIFTI);
-        int side = run.imageSize();
+        int height = samples.get(0).labels().height();
+        int width = samples.get(0).labels().width();
         double distance = sliceSpacing > 0 ? sliceSpacing : SLICE_DISTANCE * run.spacing();
-        int area = side * side;
+        int area = height * width;
         float[] voxels = new float[samples.size() * area];
         AtomicFile.Writing volume =
-                file -> Slices.write(file, run.plane(), run.spacing(), distance, side, side, voxels);
+                file -> Slices.write(file, run.plane(), run.spacing(), distance, height, width, voxels);
         for (int c = 0; c < run.channels().size(); c++) {
             for (int z = 0; z < samples.size(); z++) {
                 FloatTensor image = samples.get(z).image();

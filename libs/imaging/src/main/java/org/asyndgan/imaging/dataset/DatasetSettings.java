@@ -19,6 +19,9 @@ import org.asyndgan.imaging.volume.Plane;
 public record DatasetSettings(
         int imageSize, Fit fit, int loadSize, List<Modality> channels, double spacing, Plane plane, boolean body) {
 
+    /** A picture that almost fills the input is padded instead, because resampling would only blur it. */
+    private static final double MIN_ENLARGEMENT = 1.1;
+
     public DatasetSettings {
         channels = List.copyOf(channels);
         if (imageSize < 8) {
@@ -59,10 +62,15 @@ public record DatasetSettings(
     public Resize scaled(int height, int width, double rowSpacing, double columnSpacing) {
         double high = height * rowSpacing;
         double wide = width * columnSpacing;
-        int shorterSide = fit == Fit.RESIZE ? imageSize : loadSize;
-        double pixel = shorterSide > 0 ? Math.min(high, wide) / shorterSide : Math.min(rowSpacing, columnSpacing);
+        double own = Math.min(rowSpacing, columnSpacing);
+        double pixel;
         if (spacing > 0) {
-            pixel = hasVolumes() ? spacing : spacing * Math.min(rowSpacing, columnSpacing);
+            pixel = hasVolumes() ? spacing : spacing * own;
+        } else if (fit == Fit.RESIZE) {
+            double fitting = Math.max(high, wide) / imageSize;
+            pixel = fitting < own && fitting * MIN_ENLARGEMENT > own ? own : fitting;
+        } else {
+            pixel = loadSize > 0 ? Math.min(high, wide) / loadSize : own;
         }
         return new Resize((int) Math.max(1, Math.round(high / pixel)), (int) Math.max(1, Math.round(wide / pixel)));
     }

@@ -1,27 +1,34 @@
 package org.asyndgan.imaging.dataset;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Slices;
 
-/** A folder of label files without images, which are read at the scale of a run. */
+/** A folder of label files without images. They are read at the scale of a run, and their images are written on their own grids. */
 public final class MaskFolder {
 
-    /** A field of view that differs more from the run's suggests a wrong spacing or unit. */
-    private static final int MAX_RATIO = 4;
+    /** A field of view that is this many times smaller than the run's suggests a wrong spacing or unit. */
+    private static final int MAX_SHORTFALL = 4;
+
+    /** A field of view that is up to this many times larger than the run's is reduced to fit. */
+    private static final double MAX_EXCESS = 1.5;
 
     private final List<Path> files;
     private final LabelMapping mapping;
@@ -50,7 +57,26 @@ public final class MaskFolder {
     }
 
     /**
-     * Resamples a file to the run's grid, and centres it there. The result has no body class.
+     * The names of this many cases, for which the files are used in turn: each file's own, and from the second round on
+     * with the round's number.
+     *
+     * @throws DatasetException ADG-716 if two cases would have the same name
+     */
+    public List<String> caseNames(int count) {
+        Set<String> names = new LinkedHashSet<>();
+        for (int number = 0; number < count; number++) {
+            Path file = files.get(number % files.size());
+            String name = ScanFiles.baseName(file).orElseThrow()
+                    + (number < files.size() ? "" : "-v" + (number / files.size() + 1));
+            if (!names.add(name)) {
+                throw misfit(file, "would be written as the case " + name + ", like another mask. Rename one of them");
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    /**
+     * Resamples all of a file to the run's grid, and centres it there. The result has no body class.
      *
      * @param sliceSpacing in mm; 0 keeps the file's slices
      * @throws org.asyndgan.base.CodedException ADG-207 for an unknown label value, ADG-716 if the geometry does not fit or labels would be lost
@@ -61,7 +87,7 @@ public final class MaskFolder {
             throw misfit(file, "cannot be used, because the generator makes " + kind + ". Save the masks as " + kind);
         }
         if (!run.hasVolumes()) {
-            LabelMap labels = classes.read(pictures.numbers(ImageDecoder.read(file), file), file.toString());
+            LabelMap labels = picture(file, classes);
             return fitted(
                     file, labels, List.of(labels), run.scaled(labels.height(), labels.width(), 1, 1), run.imageSize());
         }
@@ -73,9 +99,7 @@ public final class MaskFolder {
                     "has slices " + (float) grid.sliceSpacing() + " mm apart, but the generator's are " + sliceSpacing
                             + ". Correct its spacing");
         }
-        Map<String, Integer> segments = new HashMap<>();
-        classes.names().forEach((value, name) -> segments.put(name, value));
-        LabelMap labels = classes.read(mapping.apply(grid.labels(file, segments)), file.toString());
+        LabelMap labels = volume(file, grid, classes);
         List<LabelMap> slices = new LazyList<>(grid.count(), z -> labels.slice(z, grid.height()));
         return fitted(
                 file,
@@ -85,26 +109,83 @@ public final class MaskFolder {
                 run.imageSize());
     }
 
-    private static CaseMask fitted(Path file, LabelMap original, List<LabelMap> slices, Resize size, int side) {
-        int longer = Math.max(size.height(), size.width());
-        String sizes = "is " + size.width() + " x " + size.height()
-                + " pixels at the generator's scale, whose images are " + side + " x " + side;
-        if (Math.max(longer, side) > (long) MAX_RATIO * Math.min(longer, side)) {
-            throw misfit(file, sizes + ". Correct its spacing, or give it the field of view of the sites' images");
+    private LabelMap picture(Path file, ClassTable classes) {
+        return classes.read(pictures.numbers(ImageDecoder.read(file), file), file.toString());
+    }
+
+    private LabelMap volume(Path file, Slices grid, ClassTable classes) {
+        Map<String, Integer> segments = new HashMap<>();
+        classes.names().forEach((value, name) -> segments.put(name, value));
+        return classes.read(mapping.apply(grid.labels(file, segments)), file.toString());
+    }
+
+    private static CaseMask fitted(Path file, LabelMap original, List<LabelMap> slices, Resize scaled, int side) {
+        int longer = Math.max(scaled.height(), scaled.width());
+        if (longer > MAX_EXCESS * side || (long) MAX_SHORTFALL * longer < side) {
+            throw misfit(
+                    file,
+                    "is " + scaled.width() + " x " + scaled.height()
+                            + " pixels at the generator's scale, whose images are " + side + " x " + side
+                            + ". Correct its spacing, or give it the field of view of the sites' images");
         }
-        CaseMask mask = CaseMask.generate(slices.size(), z -> {
-            LabelMap whole = new Frame(size.height(), size.width(), side).around(size.of(slices.get(z)));
-            LabelMap middle = Crop.centred(whole.height(), whole.width(), side).of(whole);
-            if (middle.size() - middle.histogram()[0] < whole.size() - whole.histogram()[0]) {
-                throw misfit(file, sizes + ", and has labels outside that square. Crop it around them");
-            }
-            return middle;
-        });
+        double scale = Math.min(1, (double) side / longer);
+        Resize size = new Resize((int) Math.max(1, Math.round(scale * scaled.height())), (int)
+                Math.max(1, Math.round(scale * scaled.width())));
+        var view = FieldOfView.of(new Resize(slices.get(0).height(), original.width()), size, side);
+        CaseMask mask = CaseMask.generate(slices.size(), z -> view.in(side).around(size.of(slices.get(z))))
+                .within(view);
         int[] areas = original.histogram();
         if (IntStream.range(1, areas.length).anyMatch(k -> areas[k] > 0 && !mask.contains(k))) {
             throw misfit(file, "has a class that is too small for the generator's spacing. Enlarge or remove it");
         }
         return mask;
+    }
+
+    /**
+     * Writes a case with the size, orientation and position of a file, and with its labels as class indices, pixel for pixel.
+     *
+     * @param images the slices that were generated for the result of {@link #read}, each [C, H, W] without padding
+     */
+    public void write(
+            Path file,
+            List<FloatTensor> images,
+            ClassTable classes,
+            DatasetSettings run,
+            CaseWriter writer,
+            String name)
+            throws IOException {
+        if (!run.hasVolumes()) {
+            LabelMap labels = picture(file, classes);
+            writer.picture(name, new Resize(labels.height(), labels.width()).of(images.get(0)), labels, run.isRgb());
+            return;
+        }
+        Slices grid = Slices.read(List.of(file), Optional.of(run.plane()));
+        Resize size = new Resize(grid.height(), grid.width());
+        int area = grid.height() * grid.width();
+        Map<Integer, float[][]> channels = new TreeMap<>();
+        for (int z = 0; z < grid.count(); z++) {
+            FloatTensor image = size.of(slice(images, z, grid.count()));
+            for (int c = 0; c < image.dim(0); c++) {
+                float[] voxels = new float[area];
+                for (int p = 0; p < area; p++) {
+                    voxels[p] = run.channels().get(c).exported(image.at(c * area + p));
+                }
+                channels.computeIfAbsent(c, first -> new float[grid.count()][])[z] = voxels;
+            }
+        }
+        writer.volume(name, grid, channels, volume(file, grid, classes)::at);
+    }
+
+    /** Slice z of {@code count}: one that was generated for its labels if there is one, and otherwise interpolated. */
+    private static FloatTensor slice(List<FloatTensor> images, int z, int count) {
+        double centre = (z + 0.5) * images.size() / count;
+        if (images.size() >= count) {
+            return images.get((int) centre);
+        }
+        double position = Math.max(0, Math.min(images.size() - 1, centre - 0.5));
+        int below = (int) position;
+        return images.get(below).times(1 - (position - below)).plus(position - below, images.get((int)
+                Math.ceil(position)));
     }
 
     private static DatasetException misfit(Path path, String problem) {

@@ -328,6 +328,16 @@ public final class Scan {
         return run.scaled(height(), width(), spacing()[1], spacing()[2]);
     }
 
+    /** The size of a slice in a data set: at the run's spacing if the run is on volumes, and otherwise in its own pixels. */
+    public Resize exported(DatasetSettings run) {
+        if (run.hasVolumes()) {
+            return scaled(run);
+        }
+        double pixel = Math.min(spacing()[1], spacing()[2]);
+        return new Resize(
+                (int) Math.round(height() * spacing()[1] / pixel), (int) Math.round(width() * spacing()[2] / pixel));
+    }
+
     /**
      * Normalises and resamples the slices on demand. This is the only place where real intensities are normalised.
      *
@@ -370,6 +380,11 @@ public final class Scan {
             samples.add(new TrainingSample(images.apply(z), mask));
         }
         return samples;
+    }
+
+    /** The approximate fraction of a volume that lies inside the body; 0 for a picture. */
+    public double bodyShare() {
+        return volume.isPresent() ? ScanBody.share(this) : 0;
     }
 
     /** The raw values of a channel at row-major positions in the stacked slices. */

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.dataset;
 
+import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.BodyOutline;
@@ -12,6 +14,8 @@ import org.asyndgan.imaging.volume.Slices;
  * burned in. No run setting is an input, so the centre cannot choose one at which text or organs pass for the body.
  */
 final class ScanBody {
+
+    private static final int SAMPLED_SLICES = 3;
 
     private final Scan scan;
     private final boolean[] voxels;
@@ -28,6 +32,21 @@ final class ScanBody {
             case 1 -> outline(rows, slices, columns);
             default -> outline(slices, rows, columns);
         }
+    }
+
+    /** Estimates the fraction of a scan that is body, from a few of its slices. */
+    static double share(Scan scan) {
+        int area = scan.height() * scan.width();
+        return EvenlySpaced.of(IntStream.range(0, scan.slices()).boxed().toList(), SAMPLED_SLICES).stream()
+                .mapToDouble(z -> {
+                    var outline = new BodyOutline(scan.height(), scan.width(), scan.spacing()[1], scan.spacing()[2]);
+                    int[] positions = IntStream.range(z * area, (z + 1) * area).toArray();
+                    scan.channelNumbers()
+                            .forEach(c -> outline.addChannel(scan.values(c, positions), scan.tissueThreshold(c)));
+                    return (double) outline.body().area() / area;
+                })
+                .average()
+                .orElseThrow();
     }
 
     private void outline(Axis slices, Axis rows, Axis columns) {

@@ -28,6 +28,7 @@ import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
@@ -293,6 +294,17 @@ public final class SiteDataset {
                         || image.source().rank() < image.source().slice());
     }
 
+    /** The part of each {@link #sample} of a training image that is not padding. */
+    public FieldOfView fieldOfView(int index) {
+        return train.get(index).layout().view();
+    }
+
+    /** Whether the masks have a body class that is not withheld. */
+    public boolean hasBodies() {
+        return settings.body()
+                && train.stream().allMatch(image -> image.classes().at(BodyMask.BODY) == BodyMask.BODY);
+    }
+
     /** The distance between the slices of a training image's volume, in mm. */
     public double sliceSpacing(int index) {
         return train.get(index).source().sliceSpacing();
@@ -301,8 +313,9 @@ public final class SiteDataset {
     /** The masks of a split's cases, cropped at the centre: volumes at this slice spacing in mm, or single slices if 0. */
     public List<CaseMask> caseMasks(Split split, double sliceSpacing) {
         return grouped(split, sliceSpacing).stream()
-                .map(slices ->
-                        CaseMask.generate(slices.size(), z -> slices.get(z).labels(centre(slices.get(z)))))
+                .map(slices -> CaseMask.generate(
+                                slices.size(), z -> slices.get(z).labels(centre(slices.get(z))))
+                        .within(slices.get(0).layout().view()))
                 .toList();
     }
 

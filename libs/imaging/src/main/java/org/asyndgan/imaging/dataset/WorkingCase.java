@@ -18,6 +18,7 @@ import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
@@ -47,11 +48,12 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
 
     /** Stores an image [C, H, W] and its labels on the heap. */
     static WorkingCase of(TrainingSample sample, Source source) {
-        return of(sample, sample.labels(), source);
+        LabelMap labels = sample.labels();
+        return of(sample, labels, FieldOfView.whole(labels.height(), labels.width()), source);
     }
 
     /** The hash covers the annotation instead of the labels, so that it is the same whether or not a withheld body was found. */
-    private static WorkingCase of(TrainingSample sample, LabelMap annotation, Source source) {
+    private static WorkingCase of(TrainingSample sample, LabelMap annotation, FieldOfView view, Source source) {
         FloatTensor image = sample.image();
         LabelMap labels = sample.labels();
         Unlabelled open = sample.unlabelled();
@@ -84,6 +86,7 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
                 image.dim(0),
                 labels.height(),
                 labels.width(),
+                view,
                 labels.classes(),
                 stored.length,
                 hash,
@@ -98,6 +101,7 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         Unlabelled unlabelled = loaded.unlabelled(classes);
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
+        FieldOfView view = FieldOfView.of(scan.exported(settings), size, settings.imageSize());
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
         return new LazyList<>(scan.slices(), z -> {
             Unlabelled open = unlabelled.transformed(all -> all.slice(z, scan.height()));
@@ -111,6 +115,7 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
                             frame.around(labels),
                             open.transformed(unknown -> resampled(unknown, size, frame))),
                     frame.around(annotation),
+                    view,
                     Source.of(loaded.file(), z, scan.slices(), scan.spacing()[0]));
         });
     }
@@ -208,8 +213,9 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         byte[] read(int from, int to);
     }
 
-    /** The shape of an image, the length of its stored bytes, and the hash of its pixels and annotation. */
-    record Layout(int channels, int height, int width, int classes, int bytes, String sha256, Gaps gaps) {
+    /** The shape of an image, what a window shows of it, the length of its stored bytes, and the hash of its pixels and annotation. */
+    record Layout(
+            int channels, int height, int width, FieldOfView view, int classes, int bytes, String sha256, Gaps gaps) {
 
         int labelsEnd() {
             return bytes - gaps.bytes();

@@ -44,7 +44,7 @@ public final class BinaryImage {
     }
 
     /** The number of set pixels. */
-    int area() {
+    public int area() {
         int area = 0;
         for (boolean isSet : pixels) {
             area += isSet ? 1 : 0;

@@ -47,6 +47,18 @@ public final class BodyMask {
         return LabelMap.generate(mask.height(), mask.width(), mask.classes() - 1, p -> Math.max(0, mask.at(p) - BODY));
     }
 
+    /** Extends a body that the field of view cuts off across the padding, which is not known to be air. */
+    public static CaseMask continued(CaseMask mask) {
+        Frame frame = mask.frame();
+        if (!frame.hasPadding() || !mask.contains(BODY)) {
+            return mask;
+        }
+        return mask.map(slice -> LabelMap.generate(slice.height(), slice.width(), slice.classes(), p -> {
+            int nearest = frame.nearest(p);
+            return nearest == p ? slice.at(p) : Math.min(BODY, slice.at(nearest));
+        }));
+    }
+
     /**
      * Sets the dark pixels outside the body to exactly -1, which a generator's tanh only approaches.
      *

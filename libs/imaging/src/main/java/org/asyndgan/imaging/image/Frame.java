@@ -4,52 +4,135 @@ import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 
 /**
- * Centres an image in a frame whose sides are at least {@code minSide} pixels, padded with background.
+ * Centres an image in a larger one, and converts between the two. The pixels around the image are the padding.
  *
  * @param height rows of the image
  * @param width columns of the image
+ * @param rows rows of the padded image, at least {@code height}
+ * @param columns columns of the padded image, at least {@code width}
  */
-public record Frame(int height, int width, int minSide) {
+public record Frame(int height, int width, int rows, int columns) {
+
+    public Frame {
+        if (height > rows || width > columns) {
+            throw new IllegalArgumentException(
+                    "An image of " + height + " x " + width + " pixels does not fit into " + rows + " x " + columns);
+        }
+    }
+
+    /** Pads each side that is shorter than {@code minSide} pixels to that length. */
+    public Frame(int height, int width, int minSide) {
+        this(height, width, Math.max(height, minSide), Math.max(width, minSide));
+    }
+
+    public boolean hasPadding() {
+        return height < rows || width < columns;
+    }
 
     /** Pads an image [C, height, width] with -1. */
     public FloatTensor around(FloatTensor image) {
-        if (Math.min(height, width) >= minSide) {
+        if (!hasPadding()) {
             return image;
         }
-        float[] padded = new float[image.dim(0) * rows() * columns()];
+        float[] padded = new float[image.dim(0) * rows * columns];
         Arrays.fill(padded, -1);
-        for (int i = 0; i < image.size(); i++) {
-            padded[inFrame(i)] = image.at(i);
+        for (int start = 0; start < image.size(); start += width) {
+            image.copyTo(start, padded, inFrame(start), width);
         }
-        return FloatTensor.adopt(padded, image.dim(0), rows(), columns());
+        return FloatTensor.adopt(padded, image.dim(0), rows, columns);
     }
 
+    /** Pads labels with background. */
     public LabelMap around(LabelMap labels) {
-        if (Math.min(height, width) >= minSide) {
+        if (!hasPadding()) {
             return labels;
         }
-        byte[] padded = new byte[rows() * columns()];
-        for (int p = 0; p < labels.size(); p++) {
-            padded[inFrame(p)] = (byte) labels.at(p);
+        byte[] pixels = labels.toArray();
+        byte[] padded = new byte[rows * columns];
+        for (int start = 0; start < pixels.length; start += width) {
+            System.arraycopy(pixels, start, padded, inFrame(start), width);
         }
-        return LabelMap.adopt(rows(), columns(), labels.classes(), padded);
+        return LabelMap.adopt(rows, columns, labels.classes(), padded);
     }
 
     /** Removes the padding; the result is [C, height, width]. */
     public FloatTensor inside(FloatTensor padded) {
-        return FloatTensor.generate(i -> padded.at(inFrame(i)), padded.dim(0), height, width);
+        return hasPadding() ? FloatTensor.generate(i -> padded.at(inFrame(i)), padded.dim(0), height, width) : padded;
+    }
+
+    public LabelMap inside(LabelMap padded) {
+        if (!hasPadding()) {
+            return padded;
+        }
+        byte[] all = padded.toArray();
+        byte[] pixels = new byte[height * width];
+        for (int start = 0; start < pixels.length; start += width) {
+            System.arraycopy(all, inFrame(start), pixels, start, width);
+        }
+        return LabelMap.adopt(height, width, padded.classes(), pixels);
+    }
+
+    /** Sets the padding of [C, rows, columns] to -1. */
+    public FloatTensor cleared(FloatTensor padded) {
+        return around(inside(padded));
+    }
+
+    /** Sets the padding to background. */
+    public LabelMap cleared(LabelMap padded) {
+        return around(inside(padded));
+    }
+
+    /** Fills the padding of [C, rows, columns] with reflections of the image at its edges. */
+    public FloatTensor mirrored(FloatTensor padded) {
+        if (!hasPadding()) {
+            return padded;
+        }
+        int[] sources = reflections();
+        return FloatTensor.generate(
+                i -> padded.at(i - i % sources.length + sources[i % sources.length]), padded.shape());
+    }
+
+    public LabelMap mirrored(LabelMap padded) {
+        if (!hasPadding()) {
+            return padded;
+        }
+        int[] sources = reflections();
+        return LabelMap.generate(rows, columns, padded.classes(), p -> padded.at(sources[p]));
+    }
+
+    /** For each row-major position in the padded image, the position that it reflects. */
+    private int[] reflections() {
+        int[] sources = new int[rows * columns];
+        for (int y = 0; y < rows; y++) {
+            int first = (top() + reflected(y - top(), height)) * columns + left();
+            for (int x = 0; x < columns; x++) {
+                sources[y * columns + x] = first + reflected(x - left(), width);
+            }
+        }
+        return sources;
+    }
+
+    private static int reflected(int index, int length) {
+        int inPeriod = Math.floorMod(index, 2 * length);
+        return Math.min(inPeriod, 2 * length - 1 - inPeriod);
+    }
+
+    /** Converts a row-major position in the padded image to that of the nearest pixel that is not padding. */
+    public int nearest(int position) {
+        int y = Math.max(top(), Math.min(top() + height - 1, position / columns));
+        return y * columns + Math.max(left(), Math.min(left() + width - 1, position % columns));
     }
 
     private int inFrame(int position) {
-        int row = position / (height * width) * rows() + (rows() - height) / 2 + position / width % height;
-        return row * columns() + (columns() - width) / 2 + position % width;
+        int row = position / (height * width) * rows + top() + position / width % height;
+        return row * columns + left() + position % width;
     }
 
-    private int rows() {
-        return Math.max(height, minSide);
+    private int top() {
+        return (rows - height) / 2;
     }
 
-    private int columns() {
-        return Math.max(width, minSide);
+    private int left() {
+        return (columns - width) / 2;
     }
 }

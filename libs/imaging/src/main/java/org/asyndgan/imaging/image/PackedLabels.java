@@ -98,6 +98,14 @@ public final class PackedLabels {
         return new PackedLabels(height, width, table.classes(), mapped);
     }
 
+    public int height() {
+        return height;
+    }
+
+    public int width() {
+        return width;
+    }
+
     /** The number of encoded bytes. */
     public int bytes() {
         return runs.length;

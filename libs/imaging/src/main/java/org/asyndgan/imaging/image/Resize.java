@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -112,6 +113,26 @@ public record Resize(int height, int width) {
         byte[] result = vote(labels);
         keepSmallObjects(labels, result);
         return LabelMap.adopt(height, width, labels.classes(), result);
+    }
+
+    /**
+     * Resizes each class's map and takes the highest, which gives smooth outlines. It holds only one resized map at a time.
+     *
+     * @param probabilities of a class, [1, H, W]
+     */
+    public LabelMap mostLikely(int classes, IntFunction<FloatTensor> probabilities) {
+        byte[] labels = new byte[height * width];
+        float[] best = new float[labels.length];
+        for (int k = 0; k < classes; k++) {
+            FloatTensor ofClass = of(probabilities.apply(k));
+            for (int p = 0; p < labels.length; p++) {
+                if (ofClass.at(p) > best[p]) {
+                    best[p] = ofClass.at(p);
+                    labels[p] = (byte) k;
+                }
+            }
+        }
+        return LabelMap.adopt(height, width, classes, labels);
     }
 
     private byte[] vote(LabelMap labels) {

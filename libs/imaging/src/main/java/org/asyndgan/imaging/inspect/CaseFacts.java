@@ -90,6 +90,7 @@ public record CaseFacts(
             int brightest,
             boolean turned,
             boolean floats,
+            double bodyShare,
             List<Float> thumbnail) {
 
         static Pixels of(LoadedCase loaded) {
@@ -103,7 +104,14 @@ public record CaseFacts(
             }
             List<Float> thumbnail = scan.volume().isEmpty() ? OrientationSurvey.thumbnail(image) : List.of();
             return new Pixels(
-                    digestOf(image), image.bits(), darkest, brightest, loaded.isTurned(), scan.isFloat(), thumbnail);
+                    digestOf(image),
+                    image.bits(),
+                    darkest,
+                    brightest,
+                    loaded.isTurned(),
+                    scan.isFloat(),
+                    scan.bodyShare(),
+                    thumbnail);
         }
 
         boolean isUniform() {

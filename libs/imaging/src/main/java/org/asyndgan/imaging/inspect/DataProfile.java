@@ -193,6 +193,11 @@ public final class DataProfile {
         return Grid.pooled(training.stream().map(SiteProfile::grid).toList());
     }
 
+    /** Whether tissue fills the volumes of all sites, so that a body mask would tell the generator nothing. */
+    public boolean isFilledWithTissue() {
+        return training.stream().allMatch(SiteProfile::filledWithTissue);
+    }
+
     /** The augmentation that keeps the images' orientation realistic and each class on its side. */
     public Augmentation symmetry() {
         Augmentation upright = OrientationEvidence.symmetryOf(

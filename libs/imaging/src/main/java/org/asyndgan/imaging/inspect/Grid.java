@@ -14,7 +14,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param planes the number of cases by the plane of their slices
  * @param pixelSpacing the median side of a pixel
  * @param sliceSpacing the median distance between slices
- * @param fieldOfView the side of the square that 90 % of the cases fit into
+ * @param fieldOfView the side of the square that all cases fit into, except for outliers
  * @param aspect the median ratio of the longer to the shorter side
  * @param shorterSide the median in pixels, which the last two components enclose
  */
@@ -31,8 +31,10 @@ public record Grid(
     /** Pictures whose sizes or sides differ by less than this factor count as alike. */
     public static final double ALIKE = 1.25;
 
-    /** The share of volumes that fit into a training image whole; the others are cropped at random. */
-    private static final double FITTING_VOLUMES = 0.9;
+    /** A field of view is an outlier if it is {@link #MAX_EXCESS} times as large as that of this share of the cases. */
+    private static final double USUAL_CASES = 0.9;
+
+    private static final double MAX_EXCESS = 1.5;
 
     public Grid {
         SiteProfile.requireRange("the number of planes", planes.size(), 1, Plane.values().length);
@@ -71,11 +73,16 @@ public record Grid(
         Map<Plane, Integer> planes = new TreeMap<>();
         grids.forEach(grid -> grid.planes.forEach(
                 (plane, cases) -> planes.merge(plane, cases, (a, b) -> Math.min(SiteProfile.MAX_COUNT, a + b))));
+        double limit = MAX_EXCESS * quantile(grids, Grid::fieldOfView, USUAL_CASES);
         return new Grid(
                 planes,
                 quantile(grids, Grid::pixelSpacing, 0.5),
                 quantile(grids, Grid::sliceSpacing, 0.5),
-                quantile(grids, Grid::fieldOfView, FITTING_VOLUMES),
+                grids.stream()
+                        .mapToDouble(Grid::fieldOfView)
+                        .filter(side -> side <= limit)
+                        .max()
+                        .orElseThrow(),
                 quantile(grids, Grid::aspect, 0.5),
                 (int) quantile(grids, Grid::shorterSide, 0.5),
                 (int) quantile(grids, Grid::minShorterSide, 0),

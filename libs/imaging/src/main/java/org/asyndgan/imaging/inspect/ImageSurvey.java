@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,11 +15,15 @@ import org.asyndgan.imaging.volume.Plane;
 /** Collects the {@link SiteProfile} of one site, case by case. */
 final class ImageSurvey {
 
+    /** The least mean fraction of body in volumes that tissue fills. Dark fluid at their edges counts as air. */
+    private static final double FILLED = 0.9;
+
     private final SiteFolder folder;
     private final int trainingCases;
     private final Map<String, SiteProfile.ChannelSet> channelSets = new TreeMap<>();
     private final Set<Plane> planes = new TreeSet<>();
     private final List<Grid> grids = new ArrayList<>();
+    private final DoubleSummaryStatistics bodyShares = new DoubleSummaryStatistics();
     private final OrientationSurvey uprightness = new OrientationSurvey();
     private final Map<String, Map<Integer, ClassSums>> patients = new TreeMap<>();
 
@@ -39,6 +44,7 @@ final class ImageSurvey {
         planes.add(facts.grid().plane());
         if (file.split() == Split.TRAIN || trainingCases == 0) {
             grids.add(Grid.of(facts.grid()));
+            bodyShares.accept(facts.image().bodyShare());
             uprightness.add(file.group(), facts.image().thumbnail());
             ClassSums.addAll(patients.computeIfAbsent(file.group(), first -> new TreeMap<>()), facts.classes());
         }
@@ -57,6 +63,7 @@ final class ImageSurvey {
                 List.copyOf(channelSets.values()),
                 List.copyOf(planes),
                 Grid.pooled(grids),
+                bodyShares.getAverage() >= FILLED,
                 uprightness.found(),
                 Laterality.of(patients.values()),
                 ClassProfile.of(patients.values()));

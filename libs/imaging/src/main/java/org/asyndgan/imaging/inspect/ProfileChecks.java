@@ -254,7 +254,7 @@ public final class ProfileChecks {
 
     /** The side of one of the run's pixels, in the unit of the grid. */
     private static double pixel(Grid grid, DatasetSettings run) {
-        int side = grid.shorterSide();
+        int side = (int) Math.round(grid.shorterSide() * (run.fit() == Fit.RESIZE ? grid.aspect() : 1));
         return side
                 * grid.pixelSpacing()
                 / run.scaled(side, side, grid.pixelSpacing(), grid.pixelSpacing())

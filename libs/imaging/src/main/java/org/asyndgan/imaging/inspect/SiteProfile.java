@@ -25,6 +25,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param classNames by label value
  * @param regions unions of label values, by name
  * @param channelSets the distinct combinations of channels that cases have
+ * @param filledWithTissue whether the cases are volumes that show next to no air, such as crops from within the body
  * @param classes by label value, without the background
  */
 public record SiteProfile(
@@ -39,6 +40,7 @@ public record SiteProfile(
         List<ChannelSet> channelSets,
         List<Plane> planes,
         Grid grid,
+        boolean filledWithTissue,
         OrientationEvidence uprightness,
         Laterality laterality,
         Map<Integer, ClassProfile> classes) {
@@ -115,6 +117,7 @@ public record SiteProfile(
                 channelSets,
                 planes,
                 grid,
+                filledWithTissue,
                 upright,
                 laterality.shareable(),
                 common);

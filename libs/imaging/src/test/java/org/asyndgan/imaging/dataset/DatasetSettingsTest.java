@@ -39,8 +39,8 @@ class DatasetSettingsTest {
 
     @Test
     void resizingKeepsTheAspect() {
-        // 696 · 64 / 520 = 85.66.
+        // 520 · 64 / 696 = 47.8.
         assertThat(DatasetSettings.resized(64, Modality.GREY).scaled(520, 696, 1, 1))
-                .isEqualTo(new Resize(64, 86));
+                .isEqualTo(new Resize(48, 64));
     }
 }

@@ -120,12 +120,12 @@ class SiteDatasetTest {
         }
 
         @Test
-        void scalesTheShorterSideWithResize() {
+        void scalesTheLongerSideWithResize() {
             TestImages.grey(root.resolve("images/4.png"), 32, new int[32 * 16]);
             TestImages.grey(root.resolve("labels/4.png"), 32, new int[32 * 16]);
 
-            // 16 x 32 pixels become 8 x 16, which two tiles cover.
-            assertThat(load(settings(8, Fit.RESIZE, "grey")).testSamples()).hasSize(2);
+            // 16 x 32 pixels become 4 x 8, which one tile covers.
+            assertThat(load(settings(8, Fit.RESIZE, "grey")).testSamples()).hasSize(1);
         }
 
         @Test

@@ -20,7 +20,8 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 PixelCodec.encode(mask.labels()),
                 slice,
                 mask.incomplete().stream().sorted().toList(),
-                mask.unknown().map(PixelCodec::encode).orElse(null));
+                mask.unknown().map(PixelCodec::encode).orElse(null),
+                PixelCodec.encode(mask.fieldOfView()));
     }
 
     @Override
@@ -33,7 +34,8 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 Optional.ofNullable(message.getSlice())
                         .map(at -> new SlicePosition(at.getVolume(), at.getIndex(), at.getSpacing())),
                 Set.copyOf(message.getIncomplete()),
-                Optional.ofNullable(message.getUnknown()).map(binary::labels));
+                Optional.ofNullable(message.getUnknown()).map(binary::labels),
+                pixels.fieldOfView(message.getFieldOfView()));
     }
 
     @Override

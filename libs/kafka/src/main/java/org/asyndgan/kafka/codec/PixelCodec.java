@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.schemas.FieldOfViewField;
 import org.asyndgan.schemas.LabelsField;
 import org.asyndgan.schemas.TensorField;
 
@@ -51,6 +53,10 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         return new LabelsField(labels.height(), labels.classes(), ByteBuffer.wrap(labels.toArray()));
     }
 
+    static FieldOfViewField encode(FieldOfView view) {
+        return new FieldOfViewField(view.height(), view.width(), view.sourceHeight(), view.sourceWidth());
+    }
+
     /** Quantises images in [-1, 1] with an error of at most 1/255. */
     static TensorField encode(FloatTensor images) {
         return tensor(images, List.of(), EightBit.encode(images));
@@ -81,6 +87,16 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         }
         Fields.require(highest < classes, "label %d is out of range for %d classes", highest, classes);
         return LabelMap.adopt(size, size, classes, labels);
+    }
+
+    FieldOfView fieldOfView(FieldOfViewField viewOrNull) {
+        return viewOrNull == null
+                ? FieldOfView.whole(size, size)
+                : new FieldOfView(
+                        viewOrNull.getHeight(),
+                        viewOrNull.getWidth(),
+                        viewOrNull.getSourceHeight(),
+                        viewOrNull.getSourceWidth());
     }
 
     /** Decodes an image of shape [C, H, W]. */

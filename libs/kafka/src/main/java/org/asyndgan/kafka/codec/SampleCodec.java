@@ -42,7 +42,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 origin.masks().rows().stream()
                         .map(row -> new MaskComparisonField(
                                 row.classIndex(), encodeShape(row.real()), encodeShape(row.generated())))
-                        .toList());
+                        .toList(),
+                PixelCodec.encode(sample.fieldOfView()));
     }
 
     private static ShapeField encodeShape(MaskComparison.Summary shape) {
@@ -104,7 +105,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 message.getSlice(),
                 pixels.labels(message.getLabels()),
                 pixels.image(message.getImage()),
-                origin);
+                origin,
+                pixels.fieldOfView(message.getFieldOfView()));
     }
 
     @Override

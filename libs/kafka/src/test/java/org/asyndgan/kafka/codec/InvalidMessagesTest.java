@@ -14,6 +14,7 @@ import org.asyndgan.schemas.BatchMessage;
 import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.DeadLetterMessage;
 import org.asyndgan.schemas.EventMessage;
+import org.asyndgan.schemas.FieldOfViewField;
 import org.asyndgan.schemas.GradientField;
 import org.asyndgan.schemas.GradientMessage;
 import org.asyndgan.schemas.LabelsField;
@@ -42,7 +43,14 @@ class InvalidMessagesTest {
     @Test
     void masks() {
         var mask = new Sample(
-                TOPICS.masks(MERCY), new MaskMessage("m", labels(), new SliceField(7L, 0, 3.0), List.of(1), labels()));
+                TOPICS.masks(MERCY),
+                new MaskMessage(
+                        "m",
+                        labels(),
+                        new SliceField(7L, 0, 3.0),
+                        List.of(1),
+                        labels(),
+                        new FieldOfViewField(8, 16, 80, 160)));
 
         mask.refuses("unknown.size", 4, "the mask has size 4");
         mask.refuses("unknown.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range");
@@ -165,8 +173,11 @@ class InvalidMessagesTest {
                         null,
                         List.of(),
                         0,
-                        List.of()));
+                        List.of(),
+                        new FieldOfViewField(8, 16, 80, 160)));
 
+        sample.refuses("fieldOfView.width", 17, "exceeds its mask");
+        sample.refuses("fieldOfView.sourceHeight", 0, "out of range");
         sample.refuses("image.shape", List.of(1, 8, 32), "requires [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");
         sample.refuses("shares", List.of(), "0 sites");

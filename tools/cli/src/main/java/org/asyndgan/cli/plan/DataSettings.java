@@ -24,12 +24,16 @@ public final class DataSettings {
     /** The largest size that the sites' default policy allows. */
     private static final int MAX_SIZE = 512;
 
-    private static final int VOLUME_PATCH = 64;
+    private static final int MIN_SIZE = 16;
+
+    /** The paper's generator trains on whole images, which the sites' default policy allows up to this size. */
+    private static final int MAX_WHOLE_PICTURE = 256;
+
+    private static final int MAX_SOURCE_SIZE = 65_536;
+    private static final int PATCH = 64;
 
     /** Smaller differences in resolution come from rounding the image size. */
     private static final double COARSER = 1.05;
-
-    private static final int MAX_VIEWS = 32;
 
     private final RunSettings requested;
     private final Set<String> given;
@@ -43,7 +47,7 @@ public final class DataSettings {
     }
 
     /**
-     * Returns the run with the settings that suit the data. Volumes keep their resolution unless a size or spacing is given.
+     * Returns the run with the settings that suit the data. Images keep their resolution unless a size or spacing is given.
      *
      * @param given paths of the settings that the user specified
      * @param data measured in the plane that the user specified, if any
@@ -59,7 +63,7 @@ public final class DataSettings {
         if (data.grid().hasVolumes()) {
             settings.chooseForVolumes(data.grid(), isPrivate);
         } else {
-            settings.chooseForPictures(data.grid());
+            settings.chooseForPictures(data.grid(), isPrivate);
         }
         return run.with(settings.chosen);
     }
@@ -115,14 +119,36 @@ public final class DataSettings {
         }
     }
 
-    private void chooseForPictures(Grid grid) {
-        choose("image.sourceSize", grid.shorterSide());
-        if (requested.image().fit() == Fit.RESIZE) {
-            // A square crop shows only part of an oblong picture; several crops cover it.
-            choose(
-                    "image.views",
-                    grid.aspect() < Grid.ALIKE ? 1 : (int) Math.min(MAX_VIEWS, Math.ceil(2 * grid.aspect() - 1)));
+    /** Pictures keep their resolution up to the largest size, whatever the time budget is. */
+    private void chooseForPictures(Grid grid, boolean isPrivate) {
+        RunSettings.ImageSettings image = requested.image();
+        choose("image.sourceSize", (int) Math.min(
+                MAX_SOURCE_SIZE, Math.round(grid.shorterSide() * (image.fit() == Fit.RESIZE ? grid.aspect() : 1))));
+        if (given.contains("image.size")) {
+            return;
         }
+        int unit = requested.sizeMultiple();
+        int limit = requested.hasDraft() && !isPrivate ? MAX_SIZE : MAX_WHOLE_PICTURE;
+        long size = image.loadSize() > 0
+                ? image.loadSize() / unit * (long) unit
+                : sizeFor(grid, image.spacing() > 0 ? image.spacing() : 1);
+        choose("image.size", (int) Math.max(MIN_SIZE, Math.min(limit, size)));
+        choosePatches();
+    }
+
+    /** The U-Nets' larger patches come in smaller batches, so that a step costs the same. */
+    private void choosePatches() {
+        choose("image.patch", Math.max(PATCH, requested.sizeMultiple()));
+        RunSettings sized = requested.with(chosen);
+        double ratio = Math.pow((double) sized.patchSize() / sized.uNetPatchSize(), 2);
+        choose("segmentation.batchSize", (int)
+                Math.max(1, Math.round(requested.segmentation().batchSize() * ratio)));
+    }
+
+    /** The smallest image size that fits the networks and holds the field of view at this spacing. */
+    private long sizeFor(Grid grid, double spacing) {
+        int unit = requested.sizeMultiple();
+        return (long) (Math.ceil((double) Math.round(grid.fieldOfView() / spacing) / unit) * unit);
     }
 
     private void chooseForVolumes(Grid grid, boolean isPrivate) {
@@ -134,8 +160,7 @@ public final class DataSettings {
         }
         choose("image.plane", grid.plane());
         choose("image.sliceSpacing", grid.sliceSpacing());
-        choose("image.body", !isPrivate);
-        choose("image.patch", Math.max(VOLUME_PATCH, requested.sizeMultiple()));
+        choose("image.body", !isPrivate && !data.isFilledWithTissue());
         if (requested.image().loadSize() > 0 && !given.contains("image.spacing")) {
             // For volumes, the user's load size is expressed as a spacing.
             choose("image.spacing", spacingToFit(grid, requested.image().loadSize()));
@@ -145,27 +170,20 @@ public final class DataSettings {
         } else {
             chooseWholeSlices(grid);
         }
-        // The U-Nets' larger patches come in smaller batches, so that a step costs the same.
-        RunSettings sized = requested.with(chosen);
-        if (sized.dataset().hasVolumes()) {
-            double ratio = Math.pow((double) sized.patchSize() / sized.uNetPatchSize(), 2);
-            choose("segmentation.batchSize", (int)
-                    Math.max(1, Math.round(requested.segmentation().batchSize() * ratio)));
-        }
+        choosePatches();
     }
 
     /** Chooses the image size that holds whole slices at the run's spacing or, if it has none, at the data's own. */
     private void chooseWholeSlices(Grid grid) {
         boolean hasSpacing = requested.image().spacing() > 0;
         double spacing = hasSpacing ? requested.image().spacing() : grid.pixelSpacing();
-        int unit = requested.sizeMultiple();
-        long size = (long) (Math.ceil((double) Math.round(grid.fieldOfView() / spacing) / unit) * unit);
+        long size = sizeFor(grid, spacing);
         if (size > MAX_SIZE && hasSpacing) {
             throw new IllegalArgumentException("At --image-spacing " + spacing + ", whole slices need " + size
                     + " pixels, more than the usual limit of " + MAX_SIZE
                     + "; choose a larger spacing, or set --image-size, to which they are cropped");
         }
-        choose("image.size", (int) Math.max(16, Math.min(MAX_SIZE, size)));
+        choose("image.size", (int) Math.max(MIN_SIZE, Math.min(MAX_SIZE, size)));
         choose("image.spacing", size > MAX_SIZE ? spacingToFit(grid, MAX_SIZE) : spacing);
     }
 

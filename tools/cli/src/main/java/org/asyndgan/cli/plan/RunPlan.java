@@ -1,18 +1,14 @@
 package org.asyndgan.cli.plan;
 
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
-import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.protocol.FoldMode;
@@ -54,22 +50,20 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         }
         if (hours.isPresent() && given.containsAll(SCHEDULE)) {
             throw new IllegalArgumentException(
-                    "--hours chooses the steps and the image size, but flags, --preset or --run-file"
-                            + " already set both; remove --hours, or leave one of the two unset");
+                    "--hours chooses the steps, but flags, --preset or --run-file already set them and the image size;"
+                            + " remove --hours, or leave the steps unset");
         }
     }
 
     /**
-     * Chooses all unspecified settings. Runs a short benchmark if it must choose the image size or the step count.
+     * Chooses all unspecified settings. Runs a short benchmark, unless both the image size and the step count are given.
      *
      * @param notes receives one message per choice, and the estimated time
      */
     public RunSettings settle(RunSettings requested, LocalData data, Consumer<String> notes) {
         DatasetSummary images = data.summary();
         int sites = data.sites().size();
-        UnaryOperator<RunSettings> fitted =
-                base -> DataSettings.apply(base, given, images.profile(), local.hasDifferentialPrivacy());
-        RunSettings run = fitted.apply(requested);
+        RunSettings run = DataSettings.apply(requested, given, images.profile(), local.hasDifferentialPrivacy());
         int denoisers = denoisers(run, data);
         if (!given.containsAll(SCHEDULE)) {
             // The sites' U-Nets on both kinds of images share one pre-training.
@@ -87,29 +81,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                     laterUNets,
                     cores,
                     images.trainImages());
-            // The spacing depends on the size, so the data's settings are applied again.
-            RunSettings scheduled =
-                    withSchedule(run, shorterSide(run, images.profile().grid()), forecast, candidate -> RunMemory.of(
-                                    candidate, sites, denoisers)
-                            .fits());
-            run = fitted.apply(requested.with(Map.of(
-                            "generator.samples",
-                            scheduled.generator().samples(),
-                            "image.size",
-                            scheduled.image().size(),
-                            "steps",
-                            scheduled.steps(),
-                            "draft.size",
-                            scheduled.draft().size(),
-                            "draft.width",
-                            scheduled.draft().width(),
-                            "draft.steps",
-                            scheduled.draft().steps(),
-                            "draft.siteSteps",
-                            scheduled.draft().siteSteps(),
-                            "segmentation.steps",
-                            scheduled.segmentation().steps())))
-                    .with("image.patch", scheduled.image().patch());
+            run = withSchedule(run, maxPatch(run), forecast, candidate -> RunMemory.of(candidate, sites, denoisers)
+                    .fits());
             notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
             if (run.generator().samples() != requested.generator().samples()) {
                 notes.accept("To fit the time, the data set has about "
@@ -143,18 +116,18 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     }
 
     /**
-     * Picks the largest picture size, or patch of a volume, at which the default steps fit the budget: steps matter more
-     * than resolution. The combined U-Nets and a longer draft count towards the budget, but have no influence on the size.
+     * Picks the largest patch at which the default steps fit the budget. The image size and the spacing are never
+     * changed. The combined U-Nets and a longer draft count towards the budget, but have no influence on the patch.
      *
      * @param hasMemoryFor whether a run with a larger draft than the standard one fits into memory
      */
     RunSettings withSchedule(
-            RunSettings requested, int shorterSide, RunForecast forecast, Predicate<RunSettings> hasMemoryFor) {
+            RunSettings requested, int maxPatch, RunForecast forecast, Predicate<RunSettings> hasMemoryFor) {
         RunForecast simpler = forecast.withoutCombinedUNets();
         long wanted = given.contains("steps") ? requested.steps() : DraftSchedule.defaultSteps(requested);
         RunSettings sized = requested;
-        for (int size : sizes(requested, shorterSide)) {
-            sized = choose(requested, requested.dataset().hasVolumes() ? "image.patch" : "image.size", size);
+        for (int size : sizes(requested, maxPatch)) {
+            sized = choose(requested, "image.patch", size);
             RunSettings run = schedule(sized, DraftSchedule.STANDARD, simpler);
             if (run.segmentation().equals(requested.segmentation())
                     && simpler.draftSteps(run) + simpler.stepsWithin(seconds(), run) >= wanted) {
@@ -227,24 +200,18 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return given.contains(path) ? run : run.with(path, value);
     }
 
-    private static List<Integer> sizes(RunSettings run, int shorterSide) {
+    private static List<Integer> sizes(RunSettings run, int maxPatch) {
         int unit = Math.max(8, 1 << run.segmentation().depth());
         List<Integer> sizes = SIZES.stream()
-                .filter(size -> size <= shorterSide && size % unit == 0)
+                .filter(size -> size <= maxPatch && size % unit == 0)
                 .toList();
-        return sizes.isEmpty() ? List.of(Math.max(Math.max(16, unit), shorterSide / unit * unit)) : sizes;
+        return sizes.isEmpty() ? List.of(Math.max(Math.max(16, unit), maxPatch / unit * unit)) : sizes;
     }
 
-    private int shorterSide(RunSettings run, Grid grid) {
-        if (run.dataset().hasVolumes()) {
-            // The defaults were measured at the data's patch size, so larger ones are chosen only with a time budget.
-            return hours.isEmpty()
-                    ? run.image().patch()
-                    : Math.max(run.image().patch(), run.image().size());
-        }
-        if (run.image().fit() == Fit.RESIZE) {
-            return grid.shorterSide();
-        }
-        return run.image().loadSize() > 0 ? run.image().loadSize() : grid.minShorterSide();
+    /** The defaults were measured at the data's patch size, so larger ones are chosen only with a time budget. */
+    private int maxPatch(RunSettings run) {
+        return hours.isEmpty()
+                ? run.image().patch()
+                : Math.max(run.image().patch(), run.image().size());
     }
 }

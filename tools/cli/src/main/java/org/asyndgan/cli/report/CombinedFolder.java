@@ -116,12 +116,14 @@ public final class CombinedFolder {
         Path target = Files.createDirectory(folder.resolve(subfolder));
         int count = 0;
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(synthetic.path().resolve(subfolder), "synthetic_*")) {
+                Files.newDirectoryStream(synthetic.path().resolve(subfolder), "[!.]*" + SyntheticFolder.ending(run))) {
             for (Path file : files) {
+                // Cases from a user's masks have the names of these masks, which the real cases may have too.
+                Path copy = target.resolve(file.getFileName().toString().replaceFirst("^(synthetic_)?", "synthetic_"));
                 try {
-                    Files.createLink(target.resolve(file.getFileName()), file);
+                    Files.createLink(copy, file);
                 } catch (IOException | UnsupportedOperationException e) {
-                    Files.copy(file, target.resolve(file.getFileName()));
+                    Files.copy(file, copy);
                 }
                 count++;
             }
@@ -147,7 +149,7 @@ public final class CombinedFolder {
             writer.volume(name, grid, channels, classes::at);
             return;
         }
-        Resize size = pictureSize(scan);
+        Resize size = scan.exported(run.dataset());
         IntFunction<FloatTensor> images = scan.normalized(run.dataset(), size);
         for (int z = 0; z < scan.slices(); z++) {
             writer.picture(
@@ -179,17 +181,6 @@ public final class CombinedFolder {
         float[][] slices = new float[grid.count()][];
         Arrays.fill(slices, slice);
         return slices;
-    }
-
-    /** The size at the data set's scale; the picture's own size if they differ only by rounding to training pixels. */
-    private Resize pictureSize(Scan scan) {
-        Resize scaled = scan.scaled(run.dataset());
-        double pixel = run.image().sourcePixels();
-        double height = scaled.height() * pixel;
-        double width = scaled.width() * pixel;
-        return Math.max(Math.abs(height - scan.height()), Math.abs(width - scan.width())) <= pixel / 2 + 1e-6
-                ? new Resize(scan.height(), scan.width())
-                : new Resize((int) Math.max(1, Math.round(height)), (int) Math.max(1, Math.round(width)));
     }
 
     private void report(SiteFolder site) {

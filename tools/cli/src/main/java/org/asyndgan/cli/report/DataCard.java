@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.RunSettings;
@@ -85,8 +84,7 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
 
     private String summary() {
         SampleOrigin origin = first.origin();
-        int side = SyntheticFolder.side(run);
-        return first.count() + " synthetic images with their masks, " + side + " x " + side + " pixels."
+        return first.count() + " synthetic images with their masks."
                 + (run.asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
                 + " The generator was trained for " + first.generatedBy().step()
                 + " steps" + (origin.denoisers() > 0 ? ", first on the draft and then" : "")
@@ -216,19 +214,13 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
     }
 
     private String pictures() {
-        RunSettings.ImageSettings image = run.image();
-        int scaledSide = image.spacing() > 0 ? 0 : image.fit() == Fit.RESIZE ? image.size() : image.loadSize();
         return """
-                The images were generated at %d x %d pixels and have no finer detail. PNG files have no pixel spacing.
+                The pictures have the sizes of the real ones. They were generated with at most %d pixels per side and have no \
+                finer detail. PNG files have no pixel spacing.
 
-                Before prediction, a real picture needs these channels, this normalisation to 8 bits, and %s. \
-                `./asyndgan dataset --from THIS_FOLDER --own DIR --out OUT` converts labelled pictures."""
-                .formatted(
-                        image.size(),
-                        image.size(),
-                        scaledSide == 0
-                                ? "the magnification of the sites' pictures"
-                                : "a shorter side of " + Math.round(scaledSide * image.sourcePixels()) + " pixels");
+                Before prediction, a real picture needs these channels, this normalisation to 8 bits, and the resolution \
+                of the sites' pictures. `./asyndgan dataset --from THIS_FOLDER --own DIR --out OUT` converts labelled pictures."""
+                .formatted(run.image().size());
     }
 
     private String utility() {

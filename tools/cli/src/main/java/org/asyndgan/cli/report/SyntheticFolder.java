@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -22,6 +23,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.RunDisk;
@@ -31,9 +33,12 @@ import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.MaskFolder;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.FieldOfView;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.protocol.RunSettings;
@@ -45,7 +50,7 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
  * <p>A run on volumes gives NIfTI files. A run on pictures gives one PNG case per sample, at the
- * scale of the real pictures. The folder is written as {@code NAME.part}, renamed when complete and never changed.
+ * size of a real picture. Padding is removed. The folder is written as {@code NAME.part}, renamed when complete and never changed.
  */
 public record SyntheticFolder(Path path) {
 
@@ -56,6 +61,9 @@ public record SyntheticFolder(Path path) {
     private static final String SAMPLES_FILE = "samples.bin";
 
     private static final int MAX_BLOCK = 4096;
+
+    /** A site states the size of its pictures. Beyond this side, the run's typical size must confirm it. */
+    private static final int MAX_STATED_SIDE = 4096;
 
     /** nnU-Net normalises per case, so a case needs enough slices to have the statistics of a volume. */
     private static final int SLICES_PER_CASE = 48;
@@ -174,11 +182,20 @@ public record SyntheticFolder(Path path) {
      * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
      */
     public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
-        write(samples, requested, scores, "");
+        write(samples, requested, scores, "", Optional.empty());
     }
 
-    /** Writes the data set with further Markdown at the end of its data card. */
-    public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores, String appendix) {
+    /**
+     * Writes the data set with further Markdown at the end of its data card.
+     *
+     * @param masks the user's masks, for which the cases were generated in turn, and whose names and grids they get
+     */
+    public void write(
+            SampleFile samples,
+            RunSettings requested,
+            List<UNetScore> scores,
+            String appendix,
+            Optional<MaskFolder> masks) {
         RunSettings run = describing(samples, requested);
         if (exists()) {
             return;
@@ -188,11 +205,17 @@ public record SyntheticFolder(Path path) {
         try {
             requireEmpty();
             String identity = identity(samples.samples(), run);
-            if (!Files.exists(origin) || !Files.readString(origin).equals(identity)) {
+            // The identity does not cover the names and grids of a user's masks.
+            if (masks.isPresent()
+                    || !Files.exists(origin)
+                    || !Files.readString(origin).equals(identity)) {
                 FolderTree.remove(partial);
                 AtomicFile.write(origin, file -> Files.writeString(file, identity));
             }
-            int cases = writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run);
+            var writer = new CaseWriter(partial, "Tr");
+            int cases = masks.isPresent()
+                    ? writeOnGrids(writer, whole(samples), run, masks.get())
+                    : writeCases(writer, cases(samples, run), run);
             describe(partial, run, cases, /* hasIgnored= */ false);
             try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
                 for (TrainingSample sample : samples.samples()) {
@@ -213,38 +236,79 @@ public record SyntheticFolder(Path path) {
         return samples.volumes().isEmpty() ? run.with("image.sliceSpacing", 0.0) : run;
     }
 
-    private static List<List<TrainingSample>> cases(SampleFile file, RunSettings run) {
-        if (run.asksForVolumes()) {
-            return file.volumes();
+    /** Groups the samples into cases. Unrelated slices are stacked with others of their size. */
+    private static List<Case> cases(SampleFile file, RunSettings run) {
+        if (run.asksForVolumes() || !run.dataset().hasVolumes()) {
+            return whole(file);
         }
-        long count = file.gathered();
-        int cases =
-                (int) (run.dataset().hasVolumes() ? Math.max(1, Math.round((double) count / SLICES_PER_CASE)) : count);
-        return new LazyList<>(
-                cases, i -> file.samples().subList((int) (i * count / cases), (int) ((i + 1) * count / cases)));
+        List<TrainingSample> samples = file.samples();
+        List<Case> cases = new ArrayList<>();
+        IntStream.range(0, samples.size())
+                .boxed()
+                .collect(Collectors.groupingBy(file::fieldOfView, LinkedHashMap::new, Collectors.toList()))
+                .forEach((view, indices) -> {
+                    List<TrainingSample> alike = new LazyList<>(indices.size(), i -> samples.get(indices.get(i)));
+                    long count = alike.size();
+                    long stacks = Math.max(1, Math.round((double) count / SLICES_PER_CASE));
+                    for (int i = 0; i < stacks; i++) {
+                        cases.add(new Case(
+                                alike.subList((int) (i * count / stacks), (int) ((i + 1) * count / stacks)), view));
+                    }
+                });
+        return cases;
+    }
+
+    /** The pictures or volumes as they were generated. */
+    private static List<Case> whole(SampleFile file) {
+        List<Case> cases = new ArrayList<>();
+        int first = 0;
+        for (List<TrainingSample> slices :
+                file.volumes().isEmpty() ? LazyList.partition(file.samples(), 1) : file.volumes()) {
+            cases.add(new Case(slices, file.fieldOfView(first)));
+            first += slices.size();
+        }
+        return cases;
+    }
+
+    private static int writeOnGrids(CaseWriter writer, List<Case> cases, RunSettings run, MaskFolder masks)
+            throws IOException {
+        List<String> names = masks.caseNames(cases.size());
+        for (int i = 0; i < cases.size(); i++) {
+            List<TrainingSample> slices = cases.get(i).withoutPadding(run);
+            masks.write(
+                    masks.files().get(i % masks.files().size()),
+                    new LazyList<>(slices.size(), z -> slices.get(z).image()),
+                    run.classTable(),
+                    run.dataset(),
+                    writer,
+                    names.get(i));
+        }
+        return cases.size();
     }
 
     /** Writes the cases that are not complete yet, and returns the number of all cases. */
-    private int writeCases(CaseWriter writer, List<List<TrainingSample>> cases, RunSettings run) throws IOException {
+    private int writeCases(CaseWriter writer, List<Case> cases, RunSettings run) throws IOException {
         boolean hasVolumes = run.dataset().hasVolumes();
         int[] missing = IntStream.range(0, cases.size())
                 .filter(i -> !writer.has(caseName(i), ending(run)))
                 .toArray();
-        Resize size = new Resize(side(run), side(run));
         // An upper bound: the uncompressed pixels, plus one disk block per file.
-        long pixels = IntStream.of(missing).mapToLong(i -> cases.get(i).size()).sum() * size.height() * size.width();
+        long pixels =
+                IntStream.of(missing).mapToLong(i -> cases.get(i).pixels(run)).sum();
         long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1)
                 + missing.length * (run.channels() + 1L) * MAX_BLOCK;
         requireRoom(
-                bytes + cases.stream().mapToLong(List::size).sum() * SampleFile.bytesPerSample(run),
+                bytes + cases.stream().mapToLong(one -> one.samples().size()).sum() * SampleFile.bytesPerSample(run),
                 RunDisk.free(path));
         for (int i : missing) {
+            List<TrainingSample> slices = cases.get(i).withoutPadding(run);
             if (hasVolumes) {
-                writer.stack(
-                        caseName(i), cases.get(i), run.dataset(), run.image().sliceSpacing());
+                writer.stack(caseName(i), slices, run.dataset(), run.image().sliceSpacing());
             } else {
-                TrainingSample sample = cases.get(i).get(0);
-                LabelMap labels = LabelMap.mostLikely(size.of(sample.labels().oneHot()));
+                TrainingSample sample = slices.get(0);
+                Resize size = cases.get(i).size(run);
+                FloatTensor oneHot = sample.labels().oneHot();
+                LabelMap labels = size.mostLikely(oneHot.dim(0), k -> oneHot.rows(k, k + 1));
                 writer.picture(caseName(i), size.of(sample.image()), labels, run.isRgb());
             }
         }
@@ -255,14 +319,8 @@ public record SyntheticFolder(Path path) {
         return String.format(Locale.ROOT, "synthetic_%05d", index + 1);
     }
 
-    private static String ending(RunSettings run) {
+    static String ending(RunSettings run) {
         return run.dataset().hasVolumes() ? CaseWriter.NIFTI : CaseWriter.PNG;
-    }
-
-    /** The width and height of an exported sample, in pixels. */
-    static int side(RunSettings run) {
-        double scale = run.dataset().hasVolumes() ? 1 : run.image().sourcePixels();
-        return (int) Math.max(1, Math.round(run.image().size() * scale));
     }
 
     /** Writes {@code dataset.json}. nnU-Net normalises a channel alike in all cases if it is named CT. */
@@ -316,6 +374,29 @@ public record SyntheticFolder(Path path) {
                     ErrorCode.DATASET_NOT_WRITTEN,
                     "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
                             + " has " + RunMemory.size(free) + " available. Free up space and try again.");
+        }
+    }
+
+    /** The slices of one exported case, with their padding. */
+    private record Case(List<TrainingSample> samples, FieldOfView view) {
+
+        List<TrainingSample> withoutPadding(RunSettings run) {
+            Frame frame = view.in(run.image().size());
+            return new LazyList<>(samples.size(), z -> samples.get(z).transformed(frame::inside, frame::inside));
+        }
+
+        Resize size(RunSettings run) {
+            if (run.dataset().hasVolumes()) {
+                return new Resize(view.height(), view.width());
+            }
+            double limit = Math.max(MAX_STATED_SIDE, 2.0 * run.image().sourceSize());
+            double scale = Math.min(1, limit / Math.max(view.sourceHeight(), view.sourceWidth()));
+            return new Resize(
+                    (int) Math.ceil(scale * view.sourceHeight()), (int) Math.ceil(scale * view.sourceWidth()));
+        }
+
+        long pixels(RunSettings run) {
+            return (long) samples.size() * size(run).height() * size(run).width();
         }
     }
 }

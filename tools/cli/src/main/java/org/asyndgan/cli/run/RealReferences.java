@@ -38,7 +38,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
             samples.put(
                     site.site(),
                     EvenlySpaced.of(masks.ids(), count).stream()
-                            .map(masks::wholeSample)
+                            .map(masks::clearedSample)
                             .toList());
         }
         return new RealReferences(samples);

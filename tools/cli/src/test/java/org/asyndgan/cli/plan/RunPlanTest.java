@@ -46,29 +46,34 @@ class RunPlanTest {
             new LocalSettings("data", List.of(), true, Map.of(LocalSettings.EPSILON, "8"));
 
     @Test
-    void choosesTheLargestImageSizeThatAllowsTheDefaultSteps() {
-        // 10000 steps of 0.09 s take 15 minutes at 64 x 64 pixels, 34 at 96 x 96 and an hour at 128 x 128.
-        assertThat(chosen(plan(0.5), ASYNC, 128)).startsWith("64,");
-        assertThat(chosen(plan(0.7), ASYNC, 128)).startsWith("96,");
-        assertThat(chosen(plan(1.1), ASYNC, 128)).startsWith("128,");
+    void choosesTheLargestPatchThatAllowsTheDefaultStepsAndKeepsTheGeometry() {
+        RunForecast freeDraft = new RunForecast(TIMES, 3, 3, 5, 1, 2, 0);
+        RunSettings large = ASYNC.with("image.size", 512);
+
+        // 9200 refiner steps of 0.09 s take 14 minutes at 64 x 64 pixels, 31 at 96 x 96 and 55 at 128 x 128.
+        assertThat(List.of(0.001, 0.5, 0.7, 1.1))
+                .map(hours -> plan(hours).withSchedule(large, 512, freeDraft, any -> true))
+                .allMatch(run -> run.dataset().equals(large.dataset()))
+                .map(RunSettings::patchSize)
+                .containsExactly(64, 64, 96, 128);
     }
 
     @Test
-    void takesFewerStepsIfTheSmallestImagesTakeTooLong() {
+    void takesFewerStepsIfTheSmallestPatchesTakeTooLong() {
         assertThat(chosen(plan(0.066666), ASYNC, 64)).isEqualTo("64, 1999");
         assertThat(chosen(plan(0.001), ASYNC, 64)).isEqualTo("64, 1000");
     }
 
     @Test
-    void takesNoLargerSizeThanImagesOrNetworksNeed() {
+    void takesNoLargerPatchThanImagesOrNetworksNeed() {
         assertThat(chosen(plan(100), ASYNC, 100)).startsWith("96,");
         assertThat(chosen(plan(100), ASYNC, 55)).startsWith("48,");
-        assertThat(chosen(plan(100), ASYNC, 5)).startsWith("16,");
+        assertThat(chosen(plan(100), ASYNC, 16)).startsWith("16,");
     }
 
     @Test
     void keepsExplicitSettings() {
-        assertThat(chosen(plan(100, "image.size"), ASYNC.with("image.size", 256), 500))
+        assertThat(chosen(plan(100, "image.patch"), ASYNC.with("image.patch", 256), 512))
                 .startsWith("256,");
         assertThat(chosen(plan(0.7, "steps"), ASYNC.with("steps", 20_000), 128)).isEqualTo("64, 20000");
     }
@@ -120,7 +125,7 @@ class RunPlanTest {
 
         assertThat(draft(plan(100), ASYNC, 56).size()).isEqualTo(48);
         assertThat(plan(100)
-                        .withSchedule(ASYNC, 128, WITH_DRAFT, run -> run.draftSize() <= 64)
+                        .withSchedule(ASYNC.with("image.size", 128), 128, WITH_DRAFT, run -> run.draftSize() <= 64)
                         .draft())
                 .isEqualTo(new DraftSettings(64, 48, 2320, 2900));
         assertThat(draft(new RunPlan(Set.of(), OptionalDouble.of(100), pretrained), ASYNC, 128))
@@ -168,7 +173,7 @@ class RunPlanTest {
         // At 128 x 128 pixels a step of three sites takes 1.32 s: (36000 - 60) / 1.32.
         assertThat(chosen(plan(10), SYNC, 128)).isEqualTo("128, 27227");
         assertThat(chosen(plan(100), SYNC, 128)).isEqualTo("128, 40000");
-        assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN), SYNC, 128))
+        assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN), SYNC, 96))
                 .isEqualTo("96, 4000");
         assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.of(100), PRIVATE), SYNC, 128))
                 .isEqualTo("128, 4000");
@@ -197,14 +202,14 @@ class RunPlanTest {
     }
 
     @Test
-    void theCombinedUNetsDoNotLowerTheImageSize() {
+    void theCombinedUNetsDoNotLowerThePatchSize() {
         RunForecast forecast =
                 new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS, 0, 0), 3, 0, 8, 4, 2, 0);
 
-        RunSettings run = plan(1).withSchedule(SYNC, 128, forecast, any -> true);
+        RunSettings run = plan(1).withSchedule(SYNC.with("image.size", 128), 128, forecast, any -> true);
 
         // A U-Net takes 461 s at 128 x 128 pixels. Three turns fit into 0.45 x 3600 s; four must be shortened.
-        assertThat(run.image().size()).isEqualTo(128);
+        assertThat(run.patchSize()).isEqualTo(128);
         assertThat(run.segmentation().steps()).isEqualTo(878);
     }
 
@@ -252,25 +257,26 @@ class RunPlanTest {
 
         assertThat(run)
                 .isEqualTo(small.with(Map.of(
-                        "image.channels",
-                        List.of("R:percentile", "G:percentile", "B:percentile"),
-                        "image.sourceSize",
-                        128,
-                        "image.symmetry",
-                        "DIHEDRAL",
-                        "draft.width",
-                        16,
-                        "draft.size",
-                        32,
-                        "draft.siteSteps",
-                        300,
-                        // 240 answers of four sites, and 360 steps of the refiner.
-                        "draft.steps",
-                        60,
-                        "steps",
-                        420,
-                        "segmentation.steps",
-                        200)));
+                                "image.channels",
+                                List.of("R:percentile", "G:percentile", "B:percentile"),
+                                "image.sourceSize",
+                                128,
+                                "image.symmetry",
+                                "DIHEDRAL",
+                                "draft.width",
+                                16,
+                                "draft.size",
+                                32,
+                                "draft.siteSteps",
+                                300,
+                                // 240 answers of four sites, and 360 steps of the refiner.
+                                "draft.steps",
+                                60,
+                                "steps",
+                                420,
+                                "segmentation.steps",
+                                200))
+                        .with(Map.of("image.size", 128, "image.patch", 64, "segmentation.batchSize", 4)));
     }
 
     @Test
@@ -300,8 +306,8 @@ class RunPlanTest {
         return site.toString();
     }
 
-    private static DraftSettings draft(RunPlan plan, RunSettings requested, int shorterSide) {
-        return plan.withSchedule(requested, shorterSide, WITH_DRAFT, any -> true)
+    private static DraftSettings draft(RunPlan plan, RunSettings requested, int size) {
+        return plan.withSchedule(requested.with("image.size", size), size, WITH_DRAFT, any -> true)
                 .draft();
     }
 
@@ -315,8 +321,9 @@ class RunPlanTest {
         return new RunPlan(Set.of(given), OptionalDouble.of(hours), PLAIN);
     }
 
-    private static String chosen(RunPlan plan, RunSettings asked, int shorterSide) {
-        RunSettings run = plan.withSchedule(asked, shorterSide, TWO_CORES, any -> true);
-        return run.image().size() + ", " + run.steps();
+    private static String chosen(RunPlan plan, RunSettings asked, int size) {
+        RunSettings run = plan.withSchedule(asked.with("image.size", size), size, TWO_CORES, any -> true);
+        assertThat(run.image().size()).isEqualTo(size);
+        return run.patchSize() + ", " + run.steps();
     }
 }

@@ -76,7 +76,7 @@ class SyntheticFolderTest {
         SyntheticFolder folder = written(PICTURES.with("image.classNames", List.of("air", "core", "4")), 1);
 
         assertThat(DatasetJson.in(folder.path()).classes()).isEqualTo(Map.of("background", 0, "core", 1, "label 4", 2));
-        assertThat(card(folder)).contains("| 1 | 2 | core |", "| 2 | 4 | label 4 |", "shorter side of 8 pixels");
+        assertThat(card(folder)).contains("| 1 | 2 | core |", "| 2 | 4 | label 4 |", "at most 8 pixels per side");
     }
 
     @Test
@@ -178,7 +178,7 @@ class SyntheticFolderTest {
 
         assertThat(card)
                 .contains(
-                        "1 synthetic images with their masks, 8 x 8 pixels",
+                        "1 synthetic images with their masks.",
                         "| samples | Dice | HD95, pixels |",
                         "for 400 steps",
                         "discriminators of 3 sites",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -53,6 +54,7 @@ public final class TestSamples {
 
     static SyntheticSample sample(RunSettings run, int index, int count, SampleOrigin origin) {
         int side = run.image().size();
+        int source = Math.max(side, run.image().sourceSize());
         float[] pixels = new float[run.channels() * side * side];
         byte[] classes = new byte[side * side];
         for (int p = 0; p < pixels.length; p++) {
@@ -67,6 +69,7 @@ public final class TestSamples {
                 0,
                 LabelMap.of(side, side, run.image().labels().size(), classes),
                 FloatTensor.of(pixels, run.channels(), side, side),
-                origin);
+                origin,
+                new FieldOfView(side, side, source, source));
     }
 }

@@ -2,9 +2,11 @@ package org.asyndgan.lab.experiment;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.asyndgan.cli.LabelOptions;
 import org.asyndgan.cli.MainOptions;
 import org.asyndgan.cli.RunFlags;
@@ -194,12 +196,22 @@ public final class ExperimentCommand implements Runnable {
         String.join("\n", parts).lines().forEach(screen::note);
     }
 
+    /** The paths of the settings that the data must not change. Experiments on pictures run at the default size. */
+    static Set<String> fixedSettings(RunFlags flags, DatasetSummary summary) {
+        Set<String> paths = new HashSet<>(flags.given().keySet());
+        if (!summary.profile().grid().hasVolumes()) {
+            paths.add("image.size");
+        }
+        return paths;
+    }
+
     /** Derives labels, channels and discriminator augmentation from the data, unless the user set them. */
     private List<ExperimentSettings> settings(RunSettings given, Screen screen) {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
-        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), epsilon.isPresent());
+        RunSettings run =
+                DataSettings.apply(given, fixedSettings(flags, summary), summary.profile(), epsilon.isPresent());
         screen.note(DataSettings.describe(run, summary.profile()));
         ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());

@@ -1,0 +1,37 @@
+package org.asyndgan.imaging.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class FrameTest {
+
+    @Test
+    void mirrorsAnImageIntoItsPaddingAsOftenAsNeeded() {
+        Frame frame = new Frame(1, 2, 2, 9);
+        LabelMap padded = frame.around(LabelMap.of(1, 2, 3, new byte[] {1, 2}));
+
+        LabelMap mirrored = frame.mirrored(padded);
+
+        assertThat(padded.toArray()).containsExactly(0, 0, 0, 1, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        assertThat(mirrored.toArray()).containsExactly(2, 2, 1, 1, 2, 2, 1, 1, 2, 2, 2, 1, 1, 2, 2, 1, 1, 2);
+        assertThat(frame.mirrored(padded.oneHot())).isEqualTo(mirrored.oneHot());
+        assertThat(frame.cleared(mirrored)).isEqualTo(padded);
+    }
+
+    @Test
+    void flipsAFieldOfViewInPlaceAlthoughItsPaddingIsUneven() {
+        CaseMask mask = CaseMask.of(LabelMap.of(1, 3, 3, new byte[] {1, 2, 0})).within(FieldOfView.whole(1, 2));
+
+        assertThat(mask.flipped(Dihedral.LEFT_RIGHT).slice(0).toArray()).containsExactly(2, 1, 0);
+        assertThat(mask.flipped(new Dihedral(1))).isEqualTo(mask);
+    }
+
+    @Test
+    void continuesABodyButNoLabelAcrossThePadding() {
+        CaseMask mask =
+                CaseMask.of(LabelMap.of(1, 5, 3, new byte[] {0, 0, 1, 2, 0})).within(FieldOfView.whole(1, 3));
+
+        assertThat(BodyMask.continued(mask).slice(0).toArray()).containsExactly(0, 0, 1, 2, 1);
+    }
+}
