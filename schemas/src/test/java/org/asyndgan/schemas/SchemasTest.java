@@ -27,6 +27,7 @@ class SchemasTest {
     /** Shared types, which are parsed before the messages. */
     private static final List<String> PARTS = List.of(
             "CopyCheckField",
+            "FieldOfViewField",
             "LabelsField",
             "ParticipationField",
             "PrivacyField",
