@@ -32,7 +32,7 @@ function list(lines) {
 
 function examples(review) {
   const image = element('img');
-  image.src = `/api/runs/${review.run}/masks.png?sha256=${review.sha256}`;
+  image.src = `api/runs/${review.run}/masks.png?sha256=${review.sha256}`;
   image.alt = 'Example masks';
   return [element('p', 'Examples of the masks that would leave the site, the most detailed first:'), image];
 }

@@ -39,13 +39,13 @@ const json = async (path) => (await request(path)).json();
 
 async function refresh() {
   try {
-    worker = await json('/api/site');
-    audit = await json('/api/audit');
+    worker = await json('api/site');
+    audit = await json('api/audit');
     site = worker.site;
     site.state = stateOfSite();
     isLost = false;
     clockSkew = Date.now() - site.now;
-    table = site.seriesNames.length ? await json('/api/series') : undefined;
+    table = site.seriesNames.length ? await json('api/series') : undefined;
     show();
   } catch (failure) {
     isLost = true;
@@ -131,7 +131,7 @@ async function post(path, parameters, done) {
 }
 
 async function choose(name) {
-  const isAccepted = await post(`/api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Resuming.' }[name]);
+  const isAccepted = await post(`api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Resuming.' }[name]);
   hasLeft ||= isAccepted && name === 'leave';
 }
 
@@ -156,11 +156,11 @@ function decide(decision, review) {
   const question = decision === 'approve'
     ? [`Approve run ${review.run}?`, 'The site publishes what the summary lists and starts sending gradients. Data that has been sent cannot be recalled.', 'Approve']
     : [`Decline run ${review.run}?`, 'The run continues without this site. You can still approve it later.', 'Decline'];
-  confirm(question, () => post(`/api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
+  confirm(question, () => post(`api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
 
 function batchFigure(batch, row) {
-  const source = (kind) => `/api/images/${batch.number}/${row}/${kind}.png?run=${site.facts.run}`;
+  const source = (kind) => `api/images/${batch.number}/${row}/${kind}.png?run=${site.facts.run}`;
   const bright = find('brightness').value;
   return figure(`Generated at step ${number(batch.step)}`, [
     ['mask', [picture(source('mask'), 'Mask')]],
@@ -172,7 +172,7 @@ function batchFigure(batch, row) {
 }
 
 function reconstructionFigure(correlation, rank) {
-  const source = (kind) => `/api/reconstructions/${rank}/${kind}.png?run=${site.facts.run}`;
+  const source = (kind) => `api/reconstructions/${rank}/${kind}.png?run=${site.facts.run}`;
   return figure(`Correlation ${correlation.toFixed(2)}, beyond what the mask explains`, [
     ['mask', [picture(source('mask'), 'Mask')]],
     ['reconstruction', [picture(source('reconstruction'), 'Reconstruction from the mask')]],

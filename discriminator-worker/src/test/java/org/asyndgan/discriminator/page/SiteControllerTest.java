@@ -42,6 +42,13 @@ class SiteControllerTest {
     SiteDecisions decisions;
 
     @Test
+    void linksRelativelySoThatItWorksBelowAProxysPath() {
+        for (String file : List.of("/", "/page/site.js", "/page/audit.js", "/page/page.css")) {
+            assertThat(client.toBlocking().retrieve(file)).as(file).doesNotContainPattern("[\"'`(]/(page|api)/");
+        }
+    }
+
+    @Test
     void servesItsStatusUncached() {
         HttpResponse<?> status = send(HttpRequest.GET("/api/site"));
 

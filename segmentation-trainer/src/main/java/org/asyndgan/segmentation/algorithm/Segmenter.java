@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.algorithm;
 
+import java.util.function.DoubleConsumer;
 import java.util.function.IntFunction;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -37,6 +38,11 @@ public final class Segmenter {
      * @throws org.asyndgan.imaging.dataset.DatasetException ADG-210 if the scan's channels do not fit the run
      */
     public LabelMap predict(Scan scan) {
+        return predict(scan, fraction -> {});
+    }
+
+    /** Like {@link #predict(Scan)}, and reports the completed fraction of the case after each window. */
+    public LabelMap predict(Scan scan, DoubleConsumer progress) {
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         Resize original = new Resize(scan.height(), scan.width());
@@ -48,7 +54,9 @@ public final class Segmenter {
             return LabelMap.adopt(scan.height(), scan.width(), classes, stacked);
         }
         for (int z = 0; z < scan.slices(); z++) {
-            FloatTensor probabilities = frame.inside(prediction.of(frame.around(images.apply(z))));
+            int slice = z;
+            DoubleConsumer ofSlice = fraction -> progress.accept((slice + fraction) / scan.slices());
+            FloatTensor probabilities = frame.inside(prediction.of(frame.around(images.apply(z)), ofSlice));
             LabelMap labels = original.mostLikely(classes, k -> probabilities.rows(k, k + 1));
             System.arraycopy(labels.toArray(), 0, stacked, z * plane, plane);
         }

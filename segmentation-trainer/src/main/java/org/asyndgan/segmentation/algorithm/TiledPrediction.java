@@ -2,6 +2,7 @@ package org.asyndgan.segmentation.algorithm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleConsumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
 
@@ -28,11 +29,18 @@ public final class TiledPrediction {
      * @param image [C, H, W], where H and W are at least the window size
      */
     public FloatTensor of(FloatTensor image) {
+        return of(image, fraction -> {});
+    }
+
+    /** Like {@link #of(FloatTensor)}, and reports the completed fraction of the windows after each. */
+    FloatTensor of(FloatTensor image, DoubleConsumer progress) {
         int height = image.dim(1);
         int width = image.dim(2);
         float[] sums = new float[0];
         int classes = 0;
-        for (Crop window : windows(height, width)) {
+        List<Crop> windows = windows(height, width);
+        double done = 0;
+        for (Crop window : windows) {
             FloatTensor tile = window.of(image);
             FloatTensor found = prediction.of(tile.reshape(1, tile.dim(0), side, side));
             if (classes == 0) {
@@ -43,6 +51,7 @@ public final class TiledPrediction {
                 double weight = weight(i / side % side) * weight(i % side);
                 sums[window.source(i, height, width)] += (float) (weight * found.at(i));
             }
+            progress.accept(++done / windows.size());
         }
         int plane = height * width;
         float[] totals = new float[plane];

@@ -7,6 +7,10 @@ public record Estimate(double value, double low, double high) {
         return !Double.isNaN(value);
     }
 
+    boolean hasInterval() {
+        return !Double.isNaN(low);
+    }
+
     /** Formats it like {@code 0.76 (0.71 to 0.80)}. */
     public String text(int places) {
         String text = TextTable.decimal(value, places);

@@ -116,14 +116,25 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                 List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus asyndgan"), rows);
     }
 
+    /** What the table of the sites calls a kind of training set. */
+    public static String rowName(Kind kind) {
+        return switch (kind) {
+            case OWN -> "own images";
+            case ASYNDGAN -> "synthetic";
+            case BOTH -> "both";
+            case CONTROL -> "control";
+            default -> kind.prefix();
+        };
+    }
+
     private TextTable siteTable() {
         List<List<String>> rows = new ArrayList<>();
         for (Site site : sites) {
-            rows.add(site.row("own images", Choice::own, choice -> "-"));
-            rows.add(site.row("synthetic", Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
-            rows.add(site.row("both", Choice::both, choice -> choice.bothMinusOwn.text(3)));
+            rows.add(site.row(rowName(Kind.OWN), Choice::own, choice -> "-"));
+            rows.add(site.row(rowName(Kind.ASYNDGAN), Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
+            rows.add(site.row(rowName(Kind.BOTH), Choice::both, choice -> choice.bothMinusOwn.text(3)));
             if (site.hasControl()) {
-                rows.add(site.row("control", Choice::control, choice -> choice.controlMinusOwn.text(3)));
+                rows.add(site.row(rowName(Kind.CONTROL), Choice::control, choice -> choice.controlMinusOwn.text(3)));
             }
         }
         return new TextTable(

@@ -1,6 +1,7 @@
 package org.asyndgan.segmentation.evaluation;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,10 @@ final class UtilityVerdict {
         }
         List<Estimate> replaced =
                 choices.stream().map(Choice::syntheticMinusOwn).toList();
+        if (replaced.stream().noneMatch(Estimate::hasInterval)) {
+            return " On " + whose + ", the test set is too small to tell whether its own images, the synthetic ones or"
+                    + " pre-training on the synthetic images is best.";
+        }
         List<Estimate> pretrained = choices.stream()
                 .map(Choice::bothMinusOwn)
                 .filter(Estimate::exists)
@@ -70,42 +75,34 @@ final class UtilityVerdict {
                         replaced,
                         "beat the synthetic ones",
                         "lose to the synthetic ones",
-                        "tie with the synthetic ones");
+                        "do not clearly differ from the synthetic ones");
         if (pretrained.isEmpty()) {
             return text + ".";
         }
         return text + "; pre-training on the synthetic images "
-                + outcome(pretrained, "hurts", "helps", "changes nothing") + ".";
+                + outcome(pretrained, "hurts", "helps", "makes no clear difference") + ".";
     }
 
-    /** Counts the sites with a negative and with a positive difference, and those where it is clear. */
-    private static String outcome(List<Estimate> differences, String negative, String positive, String zero) {
-        List<Estimate> below =
-                differences.stream().filter(one -> one.value() < 0).toList();
-        List<Estimate> above =
-                differences.stream().filter(one -> one.value() > 0).toList();
+    /** Counts the sites by their difference. Only a clear difference is given a direction. */
+    private static String outcome(List<Estimate> differences, String negative, String positive, String unclear) {
+        Map<String, List<Estimate>> byOutcome = new LinkedHashMap<>();
+        for (Estimate one : differences) {
+            String outcome = one.hasInterval() ? unclear : "cannot be judged for lack of test patients";
+            byOutcome
+                    .computeIfAbsent(
+                            one.high() < 0 ? negative : one.low() > 0 ? positive : outcome, first -> new ArrayList<>())
+                    .add(one);
+        }
         List<String> parts = new ArrayList<>();
-        if (!below.isEmpty()) {
-            parts.add(negative + extent(below, differences.size()));
-        }
-        if (!above.isEmpty()) {
-            parts.add(positive + extent(above, differences.size()));
-        }
-        return parts.isEmpty() ? zero : String.join(" and ", parts);
+        byOutcome.forEach((outcome, sites) -> parts.add(outcome
+                + (differences.size() == 1 ? "" : " at " + sites.size() + " of " + differences.size() + " sites")
+                + (outcome.equals(negative) || outcome.equals(positive) ? amount(sites) : "")));
+        return String.join(" and ", parts);
     }
 
-    private static String extent(List<Estimate> differences, int sites) {
-        long clear = differences.stream()
-                .filter(one -> one.low() > 0 || one.high() < 0)
-                .count();
+    private static String amount(List<Estimate> differences) {
         double mean =
                 differences.stream().mapToDouble(Estimate::value).average().orElseThrow();
-        String amount = "by " + TextTable.decimal(Math.abs(mean), 3);
-        if (sites == 1) {
-            return " (" + amount + (clear == 0 ? ", which may be chance)" : ", clearly)");
-        }
-        return " at " + differences.size() + " of " + sites + " sites (" + amount
-                + (differences.size() > 1 ? " on average" : "")
-                + (clear == 0 ? ", which may be chance)" : ", clearly at " + clear + ")");
+        return " (by " + TextTable.decimal(Math.abs(mean), 3) + (differences.size() > 1 ? " on average)" : ")");
     }
 }

@@ -5,12 +5,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,8 +28,11 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.ScanFiles;
+import org.asyndgan.imaging.file.ImageDecoder;
+import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
@@ -42,66 +48,116 @@ import org.asyndgan.segmentation.algorithm.Segmenter;
  * @param weights network weights, as written by the segmentation trainer
  * @param out output folder for the masks
  * @param overwrite whether to replace existing masks
- * @param keepsScale whether pictures have the magnification of the training pictures, whatever their size
+ * @param scale how pictures of another size than the training pictures are scaled
  */
-public record Prediction(Path images, Path weights, Path out, boolean overwrite, boolean keepsScale) {
+public record Prediction(Path images, Path weights, Path out, boolean overwrite, Scale scale) {
 
-    /** A picture whose size differs from the training pictures' by more than this factor gets a warning. */
+    /** A picture whose size differs from the training pictures' by more than this factor needs a {@link Scale}. */
     private static final double MAX_SIZE_RATIO = 1.25;
 
+    /** A volume whose pixel spacing differs from the network's by more than this factor has another unit. */
+    private static final double MAX_SPACING_RATIO = 100;
+
+    private static final int MAX_LISTED_FAILURES = 20;
+
     /**
-     * Writes one mask per case, on the case's grid: {@code CASE.png} or {@code CASE.nii.gz}. Writes all masks or none.
+     * Writes one mask per case, on the case's grid: {@code CASE.png} or {@code CASE.nii.gz}. A case that cannot be read
+     * or does not fit the network is listed in the result, and does not stop the others.
      *
-     * @param progress receives the number of completed masks, starting at 0, and the number of cases
-     * @throws CodedException ADG-626 if the weights are invalid, ADG-210 or 627 if the images or folders are invalid or
-     *     do not fit the network, ADG-628 if masks cannot be written
+     * @param progress receives the number of completed cases, with a fraction of the current one, and the number of cases
+     * @throws CodedException before any work, ADG-626 if the weights are invalid, and ADG-210, 213 or 627 if the folders
+     *     or file names are invalid or the scale is unknown; ADG-628 if a mask cannot be written
      */
-    public WrittenMasks run(BiConsumer<Integer, Integer> progress) {
+    public WrittenMasks run(BiConsumer<Double, Integer> progress) {
         NetworkFile file = readWeights();
         RunSettings trained = file.run().orElseThrow(() -> unusable("the run settings are missing", null));
-        RunSettings run = keepsScale && !trained.dataset().hasVolumes()
+        RunSettings run = scale == Scale.KEEP && !trained.dataset().hasVolumes()
                 ? trained.with(Map.of("image.spacing", trained.image().sourcePixels(), "image.loadSize", 0))
                 : trained;
         try (Network network = run.uNet().open(0)) {
             assign(file, network);
-            List<Path> entries = entries();
-            List<ScanFiles> cases = cases(entries, run);
+            List<String> failures = new ArrayList<>();
+            List<String> skipped = new ArrayList<>();
+            List<ScanFiles> cases = cases(imageFiles(skipped, failures), run);
             requireDistinctPaths(cases);
             requireNoOverwrite(cases);
+            cases.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));
             Segmenter segmenter = new Segmenter(run, network);
             Set<String> warnings = new LinkedHashSet<>();
+            int masks = 0;
             Path staging = createStagingFolder();
             try {
-                int done = 0;
-                progress.accept(done, cases.size());
-                for (ScanFiles files : cases) {
-                    Scan scan = Scan.read(files, run.image().plane());
-                    check(scan, run, warnings);
-                    write(scan, segmenter.predict(scan), run.classTable(), staging);
-                    progress.accept(++done, cases.size());
+                for (int i = 0; i < cases.size(); i++) {
+                    int before = i;
+                    Optional<String> failure = segment(cases.get(i), run, scan -> {
+                        check(scan, run, warnings);
+                        LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
+                        write(scan, mask, run.classTable(), staging);
+                    });
+                    failure.ifPresent(failures::add);
+                    masks += failure.isEmpty() ? 1 : 0;
+                    progress.accept(i + 1.0, cases.size());
                 }
-                publish(cases, staging);
             } finally {
                 FolderTree.discard(staging);
             }
-            List<String> skipped = entries.stream()
-                    .filter(entry -> ScanFiles.baseName(entry).isEmpty() && !VolumeFiles.isCompanion(entry))
-                    .map(entry -> entry.getFileName().toString())
-                    .toList();
-            return new WrittenMasks(run.classTable(), skipped, List.copyOf(warnings));
+            return new WrittenMasks(masks, run.classTable(), skipped, List.copyOf(warnings), failures);
         } catch (IOException e) {
             throw notWritten(out, e);
         }
     }
 
+    /** Reads a case and passes it on; returns the error message if the case itself is at fault. */
+    private static Optional<String> segment(ScanFiles files, RunSettings run, Consumer<Scan> segmentation) {
+        try {
+            segmentation.accept(Scan.read(files, run.image().plane()));
+            return Optional.empty();
+        } catch (CodedException e) {
+            if (e.code() == ErrorCode.PREDICTION_NOT_WRITTEN) {
+                throw e;
+            }
+            return Optional.of(e.getMessage());
+        } catch (OutOfMemoryError e) {
+            return Optional.of("Image " + files.first() + " does not fit into the Java heap. Cut it into tiles, or"
+                    + " raise the limit, for example with JDK_JAVA_OPTIONS=-Xmx8g.");
+        }
+    }
+
+    /** What a picture shows if its size differs from that of the training pictures. A picture does not state it. */
+    public enum Scale {
+        /** Such a picture is refused. */
+        UNKNOWN,
+        /** A larger or smaller field at the same magnification. */
+        KEEP,
+        /** The same field at another resolution. */
+        RESIZE
+    }
+
     /**
      * The result of a prediction.
      *
+     * @param masks the number of masks that were written
      * @param classes maps mask values to classes
-     * @param skipped names of the skipped files
+     * @param skipped names of the files that are not images
      * @param warnings differences from the training data that may lower the accuracy
+     * @param failures one error message for each case that has no mask
      */
-    public record WrittenMasks(ClassTable classes, List<String> skipped, List<String> warnings) {}
+    public record WrittenMasks(
+            int masks, ClassTable classes, List<String> skipped, List<String> warnings, List<String> failures) {
+
+        /** Fails with ADG-627, and the reason for each, if any case has no mask. */
+        public void requireComplete() {
+            if (!failures.isEmpty()) {
+                int unlisted = failures.size() - MAX_LISTED_FAILURES;
+                throw new CodedException(
+                        ErrorCode.PREDICTION_INPUT_INVALID,
+                        failures.stream().limit(MAX_LISTED_FAILURES).collect(Collectors.joining("\n", "", "\n"))
+                                + (unlisted > 0 ? "There are " + unlisted + " more such errors.\n" : "")
+                                + "No mask was written for " + failures.size() + " of " + (masks + failures.size())
+                                + " images. Fix them and pass only those to --predict, or repeat with --overwrite.");
+            }
+        }
+    }
 
     private NetworkFile readWeights() {
         try {
@@ -123,21 +179,77 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         return new CodedException(
                 ErrorCode.WEIGHTS_INVALID,
                 "The weights " + weights + " cannot be used (" + reason
-                        + "). Use a network.safetensors written by the segmentation trainer.",
+                        + "). Pass the folder of a finished run, or the network.safetensors in a trainer's state folder.",
                 cause);
     }
 
-    /** Groups the files into cases. The channel names are those of a {@code dataset.json} beside the folder, if any. */
-    private List<ScanFiles> cases(List<Path> entries, RunSettings run) {
-        List<Path> files = entries.stream()
-                .filter(entry -> ScanFiles.baseName(entry).isPresent())
-                .toList();
+    /** Returns the pictures and volumes, and adds every other entry to one of the lists. */
+    private List<Path> imageFiles(List<String> skipped, List<String> failures) {
+        List<Path> files = new ArrayList<>();
+        for (Path entry : entries()) {
+            try {
+                if (ScanFiles.baseName(entry).isPresent()) {
+                    files.add(entry);
+                } else if (!Files.exists(entry)) {
+                    failures.add("File " + entry + " is a broken link. Restore its target.");
+                } else if (holdsDicomNames(entry)) {
+                    failures.add(entry + " is named like DICOM, but is empty or damaged. Export it again.");
+                } else if (!VolumeFiles.isCompanion(entry)) {
+                    skipped.add(Listing.name(entry));
+                }
+            } catch (CodedException e) {
+                failures.add(e.getMessage());
+            }
+        }
         if (files.isEmpty()) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    images + " is not an image and contains none. The supported formats are " + ScanFiles.FORMATS
-                            + ".");
+                    failures.isEmpty()
+                            ? images + " is not an image and contains none. The supported formats are "
+                                    + ScanFiles.FORMATS + "."
+                            : String.join("\n", failures));
         }
+        return files;
+    }
+
+    private static boolean holdsDicomNames(Path entry) {
+        return (Files.isDirectory(entry) ? Listing.all(entry) : List.of(entry))
+                .stream().anyMatch(file -> Listing.name(file).matches("(?i)[^.].*\\.dcm"));
+    }
+
+    /** Checks a picture's size by its header, so that a wrong scale stops the command before any work. */
+    private void requireKnownScale(Path picture, RunSettings run) {
+        ImageHeader header;
+        try {
+            header = ImageDecoder.header(picture);
+        } catch (CodedException e) {
+            // It is reported when its case is read.
+            return;
+        }
+        requireKnownScale(picture, header.height(), header.width(), run);
+    }
+
+    private void requireKnownScale(Path file, int height, int width, RunSettings run) {
+        RunSettings.ImageSettings image = run.image();
+        boolean isWhole = image.fit() == Fit.RESIZE;
+        double ratio = (double) (isWhole ? Math.max(height, width) : Math.min(height, width)) / image.sourceSize();
+        boolean isResized = image.spacing() == 0 && (isWhole || image.loadSize() > 0);
+        if (scale == Scale.UNKNOWN
+                && isResized
+                && image.sourceSize() > 0
+                && Math.max(ratio, 1 / ratio) > MAX_SIZE_RATIO) {
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
+                    "Image " + file + " is " + width + " x " + height + " pixels, but the training images had about "
+                            + image.sourceSize()
+                            + " pixels on the " + (isWhole ? "longer" : "shorter")
+                            + " side, so its scale is unknown. Add --keep-scale if it"
+                            + " has their magnification, or --resize if it shows the same field at another resolution.");
+        }
+    }
+
+    /** Groups the files into cases. The channel names are those of a {@code dataset.json} beside the folder, if any. */
+    private List<ScanFiles> cases(List<Path> files, RunSettings run) {
         Path folder = files.get(0).toAbsolutePath().normalize().getParent();
         boolean isInDataset =
                 folder.getParent() != null && folder.getFileName().toString().startsWith("images");
@@ -165,7 +277,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         return cases;
     }
 
-    private static void check(Scan scan, RunSettings run, Set<String> warnings) {
+    private void check(Scan scan, RunSettings run, Set<String> warnings) {
         RunSettings.ImageSettings image = run.image();
         boolean lacksChannel = Arrays.stream(scan.positionsOf(run.dataset())).anyMatch(position -> position < 0);
         var augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
@@ -181,15 +293,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
         warnings.addAll(NameCheck.ofChannels(scan, run.dataset()).findings());
         scan.volume().ifPresent(volume -> volume.remarks().forEach(remark -> warnings.add(remark + ".")));
-        boolean isWhole = image.fit() == Fit.RESIZE;
-        int side = isWhole ? Math.max(scan.height(), scan.width()) : Math.min(scan.height(), scan.width());
-        double ratio = (double) side / image.sourceSize();
-        boolean isResized = image.spacing() == 0 && (isWhole || image.loadSize() > 0);
-        if (isResized && image.sourceSize() > 0 && Math.max(ratio, 1 / ratio) > MAX_SIZE_RATIO) {
-            warnings.add("Some images are not about " + image.sourceSize() + " pixels on the "
-                    + (isWhole ? "longer" : "shorter") + " side, as the"
-                    + " training images were, and have been resized to that. If they show a larger or smaller field at"
-                    + " the same magnification, these masks are poor: repeat with --keep-scale.");
+        requireKnownScale(scan.files().first(), scan.height(), scan.width(), run);
+        double ratio = scan.spacing()[1] / image.spacing();
+        if (run.dataset().hasVolumes() && Math.max(ratio, 1 / ratio) > MAX_SPACING_RATIO) {
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
+                    "Image " + scan.files().first() + " has pixels of " + (float) scan.spacing()[1]
+                            + " mm, but the network's are " + image.spacing()
+                            + " mm. Correct the spacing in its header.");
         }
         if (scan.volume().isPresent() && !run.dataset().hasVolumes()) {
             warnings.add("The network was trained on pictures, so the spacing and plane of volumes cannot be matched.");
@@ -213,7 +324,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
     }
 
-    private static void write(Scan scan, LabelMap mask, ClassTable classes, Path staging) {
+    private void write(Scan scan, LabelMap mask, ClassTable classes, Path staging) {
         Path file = staging.resolve(mask(scan.files()));
         try {
             if (scan.volume().isPresent()) {
@@ -221,19 +332,13 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             } else {
                 PngFile.write(file, mask, classes);
             }
-        } catch (IOException | UncheckedIOException e) {
-            throw notWritten(staging, e);
-        }
-    }
-
-    /** Moves the masks into place only after all are computed, so that a failed prediction leaves no output. */
-    private void publish(List<ScanFiles> files, Path staging) throws IOException {
-        for (ScanFiles file : files) {
             Files.move(
-                    staging.resolve(mask(file)),
-                    out.resolve(mask(file)),
+                    file,
+                    out.resolve(file.getFileName()),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException | UncheckedIOException e) {
+            throw notWritten(staging, e);
         }
     }
 

@@ -30,9 +30,9 @@ class UtilityTest {
                         "Dice 0.70 (0.70 to 0.70) on 10 held-out patients",
                         "federated U-Net gives 0.80, clearly more",
                         "without the refiner give 0.60, clearly less",
-                        "own patients, its own images beat the synthetic ones at 2 of 2 sites (by 0.150 on average, clearly at 2)",
-                        "hurts at 1 of 2 sites (by 0.020",
+                        "own patients, its own images beat the synthetic ones at 2 of 2 sites (by 0.150 on average)",
                         "helps at 1 of 2 sites (by 0.050",
+                        "hurts at 1 of 2 sites (by 0.020",
                         "other sites’ patients, its own images lose to the synthetic ones at 2 of 2 sites (by 0.550");
     }
 
@@ -74,7 +74,18 @@ class UtilityTest {
         var own = UNetScore.of(own("a"), 1, Map.of("a", patients(0.1, 0.9, 0.2, 0.9, 0.5)));
 
         assertThat(Utility.of(List.of(synthetic, own)).verdict())
-                .endsWith("beat the synthetic ones (by 0.020, which may be chance).");
+                .endsWith("its own images do not clearly differ from the synthetic ones.");
+    }
+
+    @Test
+    void concludesNothingFromTooFewPatients() {
+        var synthetic = UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients(0.5)));
+        var own = UNetScore.of(own("a"), 1, Map.of("a", patients(0.7)));
+        var both = UNetScore.of(both("a"), 1, Map.of("a", patients(0.9)));
+
+        assertThat(Utility.of(List.of(synthetic, own, both)).verdict())
+                .contains("too small")
+                .doesNotContain("helps", "beat");
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.Utility;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -150,7 +151,8 @@ public final class EvaluateCommand implements Runnable {
         List<UNetScore> scores = new ArrayList<>();
         for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH)) {
             for (TrainingSet set : TrainingSet.of(kind, settings.sites())) {
-                screen.stage("U-Net on " + set.name());
+                screen.stage("Training the U-Net “" + Utility.rowName(kind) + "”"
+                        + (kind.isPerSite() ? " of " + set.owner() : ""));
                 scores.add(comparison.score(
                         set,
                         set.synthetic().isPresent() ? samples : List.of(),

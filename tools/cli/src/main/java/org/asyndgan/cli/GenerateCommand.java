@@ -1,6 +1,5 @@
 package org.asyndgan.cli;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,7 +84,7 @@ public final class GenerateCommand implements Runnable {
     public void run() {
         requireConsistentFlags();
         LogFile.anywhere();
-        GeneratorFile file = GeneratorFile.read(file());
+        GeneratorFile file = GeneratorFile.read(RunFolder.find(generator, "generator", GeneratorFile.NAME));
         SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
         folder.requireNew();
         RunSettings run = file.run();
@@ -123,18 +122,6 @@ public final class GenerateCommand implements Runnable {
         if (masks.isEmpty() && !labels.rules.isEmpty()) {
             throw new IllegalArgumentException("--label-map needs --masks");
         }
-    }
-
-    private Path file() {
-        if (!Files.isDirectory(generator)) {
-            return generator;
-        }
-        Path inside = generator.resolve(GeneratorFile.NAME);
-        return Files.exists(inside)
-                ? inside
-                : new RunFolder(generator.toAbsolutePath().normalize())
-                        .stateOf("generator")
-                        .resolve(GeneratorFile.NAME);
     }
 
     private List<Integer> requiredClasses(RunSettings run) {

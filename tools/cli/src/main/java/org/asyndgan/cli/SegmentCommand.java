@@ -3,12 +3,15 @@ package org.asyndgan.cli;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.cli.run.TrainerReport;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.segmentation.prediction.Prediction;
+import org.asyndgan.segmentation.prediction.Prediction.Scale;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 import picocli.CommandLine.Command;
@@ -28,8 +31,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
-            "  ./asyndgan segment --predict new-images --out masks \\",
-            "      --weights state/nuclei/segmenter/network.safetensors"
+            "  ./asyndgan segment --predict new-images --weights runs/demo --out masks"
         })
 @MainOptions({"--kit", "--run", "--test", "--own-cases", "--predict", "--weights", "--out"})
 public final class SegmentCommand implements Callable<Integer> {
@@ -44,7 +46,10 @@ public final class SegmentCommand implements Callable<Integer> {
                     "A picture, a volume, a DICOM series or a folder of them to segment; requires --weights and --out.")
     private Path predict;
 
-    @Option(names = "--weights", paramLabel = "FILE", description = "For --predict: a trainer's network.safetensors.")
+    @Option(
+            names = "--weights",
+            paramLabel = "PATH",
+            description = "For --predict: a run's folder, or network.safetensors.")
     private Path weights;
 
     @Option(names = "--out", paramLabel = "DIR", description = "For --predict: folder for the masks.")
@@ -58,6 +63,11 @@ public final class SegmentCommand implements Callable<Integer> {
             description =
                     "For --predict: pictures have the magnification of the training pictures, whatever their size.")
     private boolean keepScale;
+
+    @Option(
+            names = "--resize",
+            description = "For --predict: pictures show the same field as the training pictures, whatever their size.")
+    private boolean resize;
 
     /** Used by {@code train}, which runs the baselines and writes the report itself. */
     @Option(names = "--score-only", hidden = true)
@@ -74,33 +84,39 @@ public final class SegmentCommand implements Callable<Integer> {
                         spec.commandLine(),
                         "--predict requires --weights (a trained network) and --out (a folder for the masks).");
             }
+            if (keepScale && resize) {
+                throw new ParameterException(
+                        spec.commandLine(), "--keep-scale and --resize exclude each other. Remove one.");
+            }
             LogFile.anywhere();
             return predict();
         }
-        if (weights != null || out != null || overwrite || keepScale) {
+        if (weights != null || out != null || overwrite || keepScale || resize) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--weights, --out, --overwrite and --keep-scale require --predict. Add --predict DIR, or remove them to train.");
+                    "--weights, --out, --overwrite, --keep-scale and --resize require --predict. Add --predict DIR, or remove them to train.");
         }
         return SegmentationTrainer.run(flags.start(), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
     }
 
     private int predict() {
+        Path network = RunFolder.find(weights, ManagedWorkers.SEGMENTER, SegmentationTrainer.NETWORK_FILE);
+        Scale scale = keepScale ? Scale.KEEP : resize ? Scale.RESIZE : Scale.UNKNOWN;
         try (Screen screen = Screen.open()) {
-            var outcome = new Prediction(predict, weights, out, overwrite, keepScale).run((done, all) -> {
-                if (done == 0) {
-                    screen.stage("Segmenting " + all + " images in " + predict + " with " + Engine.describe());
-                } else {
-                    screen.progress("images", done, all, "");
-                }
-            });
-            screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
+            screen.stage("Segmenting " + predict + " with " + network + " on " + Engine.describe());
+            var outcome = new Prediction(predict, network, out, overwrite, scale)
+                    .run((done, all) -> screen.progress(
+                            "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
+            if (outcome.masks() > 0) {
+                screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
+            }
             outcome.warnings().forEach(warning -> screen.stage("Warning: " + warning));
             if (!outcome.skipped().isEmpty()) {
                 screen.stage("Skipped, because they are not images: "
                         + outcome.skipped().size() + " ("
                         + Listing.some(outcome.skipped()) + ")");
             }
+            outcome.requireComplete();
         }
         return 0;
     }

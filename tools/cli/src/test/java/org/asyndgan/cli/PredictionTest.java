@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -164,15 +165,42 @@ class PredictionTest {
     }
 
     @Test
-    void leavesNoMaskIfOneImageIsBroken() throws IOException {
+    void segmentsTheOtherImagesAndNamesEachThatItCannotRead() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE * 2, SIDE * 2, false), "a.png");
-        Files.writeString(images.resolve("b.png"), "no picture");
+        save(square(SIDE * 2, SIDE * 2, false), "z.png");
+        byte[] whole = Files.readAllBytes(images.resolve("a.png"));
+        Files.write(images.resolve("truncated.png"), Arrays.copyOf(whole, whole.length / 2));
+        Files.createFile(images.resolve("empty.nii.gz"));
+        Files.createFile(Files.createDirectory(images.resolve("series")).resolve("1.dcm"));
+        Files.createSymbolicLink(images.resolve("link.png"), Path.of("gone"));
+        save(square(SIDE, SIDE, true), "colour.png");
 
-        assertThat(predict().exitCode()).isEqualTo(1);
+        Outcome result = predict();
 
-        try (var left = Files.exists(out) ? Files.list(out) : java.util.stream.Stream.<Path>empty()) {
-            assertThat(left).isEmpty();
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.error())
+                .contains("truncated.png", "empty.nii.gz", "series", "link.png", "colour.png", "5 of 7");
+        assertThat(out.toFile().list()).containsExactlyInAnyOrder("a.png", "z.png");
+        assertFindsTheSquare("z.png", SIDE * 2, SIDE * 2, 255);
+    }
+
+    @Test
+    void findsTheWeightsInARunFolderAndRefusesAVolumeInMicrometres() throws IOException {
+        RunSettings run = ofVolumes("CT");
+        Path runFolder = Files.createDirectory(folder.resolve("run"));
+        Files.writeString(runFolder.resolve("run.json"), run.toJson());
+        weights = Files.createDirectories(runFolder.resolve("state/" + run.name() + "/segmenter"))
+                .resolve("network.safetensors");
+        learn(run, 0);
+        scan(2).write(images.resolve("p.nii"));
+        TestVolume.of(List.of(SIDE, SIDE, 2), List.of(1000, 1000, 3000), (x, y, z) -> -x * y)
+                .write(images.resolve("q.nii"));
+
+        for (Path given : List.of(runFolder, weights.getParent())) {
+            weights = given;
+            assertThat(predict("--overwrite").error()).contains("q.nii", "1000.0 mm", "1 of 2");
+            assertThat(out.toFile().list()).containsExactly("p.nii.gz");
         }
     }
 
@@ -205,7 +233,7 @@ class PredictionTest {
     }
 
     @Test
-    void warnsOfALargerFieldAndSegmentsItAtTheTrainingScaleOnRequest() throws IOException {
+    void refusesAPictureOfAnotherSizeBeforeAnyWorkUnlessItsScaleIsGiven() throws IOException {
         learn(
                 settings(List.of("grey:none"), 0, 1)
                         .with(Map.of("image.sourceSize", 2 * SIDE, "image.symmetry", "NONE")),
@@ -222,15 +250,20 @@ class PredictionTest {
                 side,
                 side);
 
-        assertThat(warnings()).singleElement().asString().contains("32 pixels", "--keep-scale");
+        save(square(2 * SIDE, 2 * SIDE, false), "a.png");
+
+        assertThat(predict().error()).contains("field.png", "32 pixels", "--keep-scale", "--resize", "ADG-627");
+        assertThat(out).doesNotExist();
+
+        assertThat(predict("--resize").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isLessThan(0.5);
 
         assertThat(predict("--keep-scale", "--overwrite").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isGreaterThan(0.75);
-        assertThat(new Prediction(images, weights, out, true, true)
-                        .run((done, all) -> {})
-                        .warnings())
-                .isEmpty();
+        List<Double> progress = new ArrayList<>();
+        new Prediction(images, weights, out, true, Prediction.Scale.KEEP).run((done, all) -> progress.add(done));
+        // The second picture has 7 x 7 windows.
+        assertThat(progress).isSorted().contains(1 + 1 / 49.0).endsWith(2.0);
 
         Files.delete(images.resolve("field.png"));
         save(square(2 * SIDE, 2 * SIDE, false), "usual.png");
@@ -303,10 +336,10 @@ class PredictionTest {
         scan(2).write(images.resolve("case_7_0001.nii"));
         scan(2).write(images.resolve("case_8_0001.nii"));
         assertThat(predict().error()).contains("case_8_0001.nii", "native", "ADG-210");
-        assertThat(out).isEmptyDirectory();
+        assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
 
         Files.delete(images.resolve("case_8_0001.nii"));
-        assertThat(predict()).isEqualTo(new Outcome(0, ""));
+        assertThat(predict("--overwrite")).isEqualTo(new Outcome(0, ""));
         assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
         assertThat(TestVolume.readLabels(out.resolve("case_7.nii.gz")).dice(truth(2, 0)))
                 .isGreaterThan(0.9);
@@ -455,7 +488,7 @@ class PredictionTest {
     }
 
     private List<String> warnings() {
-        return new Prediction(images, weights, out, true, false)
+        return new Prediction(images, weights, out, true, Prediction.Scale.UNKNOWN)
                 .run((done, all) -> {})
                 .warnings();
     }

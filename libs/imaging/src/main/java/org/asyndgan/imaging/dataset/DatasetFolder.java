@@ -4,12 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -40,7 +39,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
      * Finds the sites and their cases without opening any image.
      *
      * @throws DatasetException ADG-201 to 204 or 211 to 213 if the folders, files or manifest are invalid, ADG-218 if a
-     *     folder name is not a valid site name
+     *     folder name gives no valid site name of its own
      */
     public static DatasetFolder open(Path root) {
         return open(root, HeldOut.FIFTH);
@@ -70,12 +69,12 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         if (manifest.isEmpty()) {
             requireNoSplitFolders(root, names);
         }
+        requireUniqueNames(root, names);
         List<SiteFolder> sites = new ArrayList<>();
         for (String name : names) {
             sites.add(site(root, name, manifest, heldOut));
         }
         sites.sort(Comparator.comparing(SiteFolder::name));
-        requireUniqueNames(root, sites);
         return new DatasetFolder(root, Structures.numberedAlike(sites), others(root, names));
     }
 
@@ -93,17 +92,27 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         }
     }
 
-    /** Rejects duplicate site names, which arise from nnU-Net data sets that differ only in their number. */
-    private static void requireUniqueNames(Path root, List<SiteFolder> sites) {
-        Set<String> names = new HashSet<>();
-        for (SiteFolder site : sites) {
-            if (!names.add(site.name())) {
+    private static void requireUniqueNames(Path root, List<String> folders) {
+        Map<String, String> bySite = new HashMap<>();
+        for (String folder : folders) {
+            String site = NnUnet.site(child(root, folder), folder);
+            String other = bySite.put(site, folder);
+            if (other != null) {
                 throw new DatasetException(
                         ErrorCode.SITE_NAME_INVALID,
-                        "Two folders in " + root + " would be the site " + site.name()
-                                + ", because nnU-Net's data set number is not part of a site name. Rename one of them.");
+                        "The folders \"" + other + "\" and \"" + folder + "\" in " + root + " would both be the site "
+                                + site + ", because a site name has no capitals, accents, spaces or nnU-Net number."
+                                + " Rename one of them.");
             }
         }
+    }
+
+    /** Finds a folder even if its accents are encoded differently, as on macOS. */
+    private static Path child(Path root, String name) {
+        return Listing.all(root).stream()
+                .filter(entry -> Listing.name(entry).equals(name))
+                .findFirst()
+                .orElseGet(() -> root.resolve(name));
     }
 
     private static void requireAllowed(Path root, String name) {
@@ -155,7 +164,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     }
 
     private static SiteFolder site(Path root, String name, Optional<Manifest> manifest, HeldOut heldOut) {
-        Path folder = root.resolve(name);
+        Path folder = child(root, name);
         if (manifest.isPresent() && (name.isEmpty() || !Files.isDirectory(folder))) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_FILE_MISSING,
@@ -176,7 +185,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
                 .filter(entry -> Files.isDirectory(entry.resolve("images"))
                         || Files.isDirectory(entry.resolve("labels"))
                         || NnUnet.isOne(entry))
-                .map(entry -> entry.getFileName().toString())
+                .map(Listing::name)
                 .filter(name -> !name.startsWith(".") && !name.equals("__MACOSX"))
                 .toList();
     }

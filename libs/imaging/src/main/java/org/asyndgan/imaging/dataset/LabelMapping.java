@@ -61,7 +61,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
             }
             int from = Integer.parseInt(parts.group(2));
             rules.add(new Rule(
-                    parts.group(1) == null ? "" : parts.group(1),
+                    parts.group(1) == null ? "" : SiteName.of(parts.group(1)),
                     from,
                     parts.group(3) == null ? from : Integer.parseInt(parts.group(3)),
                     parts.group(4).equals(IGNORE) ? IGNORED : Integer.parseInt(parts.group(4))));

@@ -3,7 +3,6 @@ package org.asyndgan.imaging.dataset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,9 +44,9 @@ public final class NnUnet {
                 : Optional.empty();
     }
 
-    /** Returns the site name, which is the folder name; for nnU-Net, in lower case without {@code DatasetNNN_}. */
+    /** Returns the site name, which is derived from the folder name; for nnU-Net, without {@code DatasetNNN_}. */
     static String site(Path folder, String called) {
         Matcher dataset = DATASET.matcher(called);
-        return isOne(folder) ? (dataset.matches() ? dataset.group(1) : called).toLowerCase(Locale.ROOT) : called;
+        return SiteName.of(isOne(folder) && dataset.matches() ? dataset.group(1) : called);
     }
 }

@@ -27,7 +27,10 @@ public record PartialLabels(String site, Kind kind, int value, int host) {
                 ? Kind.CLASS
                 : Kind.valueOf(parts.group(2).toUpperCase(Locale.ROOT));
         return Optional.of(new PartialLabels(
-                Objects.requireNonNullElse(parts.group(1), ""), kind, number(parts.group(3)), number(parts.group(4))));
+                SiteName.of(Objects.requireNonNullElse(parts.group(1), "")),
+                kind,
+                number(parts.group(3)),
+                number(parts.group(4))));
     }
 
     private static int number(String digits) {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.volume.Listing;
 
 /**
  * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, or the {@link NnUnet} layout.
@@ -18,7 +19,7 @@ import org.asyndgan.base.ErrorCode;
  * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
  * test folders or {@link HeldOut} define it.
  *
- * @param name the site name, taken from the folder
+ * @param name the site name, {@linkplain SiteName#of derived} from that of the folder
  * @param cases the cases, sorted by base name
  * @param description the names of channels, classes and regions, from {@code dataset.json} or the label files
  */
@@ -55,7 +56,7 @@ public record SiteFolder(
                             + " is the file system root, not a site folder. Specify the folder that contains the"
                             + " site's images and labels.");
         }
-        String name = called.toString();
+        String name = Listing.name(called);
         Optional<Manifest> own = Manifest.in(folder);
         Optional<Manifest> shared = above(folder, name, own.isPresent());
         shared.ifPresent(manifest -> manifest.requireOnly(folder));

@@ -56,7 +56,7 @@ public final class ProfileFile {
         Map<String, SiteProfile> sites = new HashMap<>();
         for (Path file : files) {
             SiteProfile profile = read(file);
-            String site = file.getFileName().toString().replaceFirst("\\..*", "");
+            String site = SiteName.of(file.getFileName().toString().replaceFirst("\\..*", ""));
             if (!SiteName.isAllowed(site) || sites.put(site, profile) != null) {
                 throw new DatasetException(
                         ErrorCode.PROFILE_INVALID,

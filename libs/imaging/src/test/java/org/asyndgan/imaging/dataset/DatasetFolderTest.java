@@ -519,11 +519,11 @@ class DatasetFolderTest {
 
         @Test
         void aFolderWhoseNameCannotNameASite() {
-            TestImages.site(root.resolve("Uniklinik Köln"), 1);
+            TestImages.site(root.resolve("北京"), 1);
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "\"Uniklinik Köln\" is not a valid site name: use up to 60 lower-case letters, digits, '-' and"
+                    "\"北京\" is not a valid site name: use up to 60 lower-case letters, digits, '-' and"
                             + " '_', starting with a letter or digit. Rename its folder in " + root + " and update the"
                             + " manifest, if any. (ADG-218)");
         }

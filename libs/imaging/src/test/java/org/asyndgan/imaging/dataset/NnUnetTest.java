@@ -100,8 +100,7 @@ class NnUnetTest {
             dataset("Dataset002_Brain", "Tr", 1, "\"background\": 0, \"cell\": 1");
 
             assertThatThrownBy(() -> DatasetFolder.open(root))
-                    .hasMessage("Two folders in " + root + " would be the site brain, because nnU-Net's data set number"
-                            + " is not part of a site name. Rename one of them. (ADG-218)");
+                    .hasMessageContainingAll("Dataset001_Brain", "Dataset002_Brain", "the site brain", "ADG-218");
         }
     }
 

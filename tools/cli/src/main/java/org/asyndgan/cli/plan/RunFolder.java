@@ -211,6 +211,22 @@ public record RunFolder(Path path) {
         return state().resolve(run().name()).resolve(role);
     }
 
+    /**
+     * Finds a file that a role has written, given the file itself, a folder that holds it, or the folder of a run.
+     *
+     * @return a path that does not exist if the file is in none of these places
+     */
+    public static Path find(Path given, String role, String name) {
+        if (!Files.isDirectory(given)) {
+            return given;
+        }
+        RunFolder run = new RunFolder(given.toAbsolutePath().normalize());
+        return Stream.of(given.resolve(name), given.resolve(role).resolve(name))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseGet(() -> (Files.exists(run.settings()) ? run.stateOf(role) : given).resolve(name));
+    }
+
     public Path data() {
         return path.resolve("data");
     }

@@ -165,12 +165,20 @@ public record SyntheticFolder(Path path) {
         }
     }
 
-    /** The shell command that trains nnU-Net on this data set. */
+    /**
+     * The shell command that trains nnU-Net on this data set.
+     *
+     * <p>nnU-Net's data set number, 500 to 999, follows from the path, so that data sets can lie side by side. The
+     * command fails if its target exists, because {@code cp} would otherwise nest or mix two data sets.
+     */
     public String nnUNet(RunSettings run) {
         String configuration = run.asksForVolumes() ? "3d_fullres" : "2d";
-        return "cp -rp '" + path + "' \"$nnUNet_raw/Dataset500_" + run.name()
-                + "\" && nnUNetv2_plan_and_preprocess -d 500 -c " + configuration
-                + " --verify_dataset_integrity && nnUNetv2_train 500 " + configuration + " all"
+        String source = path.toAbsolutePath().normalize().toString();
+        int number = 500 + Math.floorMod(source.hashCode(), 500);
+        String target = "\"${nnUNet_raw:?}/Dataset" + number + "_" + run.name() + "\"";
+        return "mkdir " + target + " && cp -rp '" + source.replace("'", "'\\''") + "/.' " + target
+                + " && nnUNetv2_plan_and_preprocess -d " + number + " -c " + configuration
+                + " --verify_dataset_integrity && nnUNetv2_train " + number + " " + configuration + " all"
                 + (run.image().symmetry() == Augmentation.NONE ? " -tr nnUNetTrainerNoMirroring" : "");
     }
 

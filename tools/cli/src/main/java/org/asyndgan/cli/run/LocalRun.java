@@ -31,6 +31,7 @@ import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.ScoreTable;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
 
 /**
  * Executes one run on this machine from its start to its report.
@@ -239,6 +240,8 @@ public final class LocalRun {
         screen.note("Report: " + folder.report());
         screen.note("For more cases: ./asyndgan generate --cases 100 --out more --generator "
                 + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME));
+        screen.note("The U-Net is " + folder.stateOf(SEGMENTER).resolve(SegmentationTrainer.NETWORK_FILE)
+                + "; to use it: ./asyndgan segment --predict IMAGES --out masks --weights " + folder.path());
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
         screen.note(synthetic.nnUNet(synthetic.run()));
     }

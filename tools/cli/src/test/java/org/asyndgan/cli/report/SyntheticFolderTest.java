@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,24 @@ class SyntheticFolderTest {
         assertThat(folder.path().resolve("dataset.json")).content().contains("\"CT\"", "\"numTraining\" : " + cases);
         assertThat(card(folder)).contains("coronal", "2.5 mm", "only 2d", "body outlines", "-160 to 240 HU");
         assertThat(folder.nnUNet(folder.run())).endsWith("-tr nnUNetTrainerNoMirroring");
+    }
+
+    @Test
+    void itsCommandCopiesEachDataSetIntoAFolderOfItsOwn(@TempDir Path home) throws IOException, InterruptedException {
+        Path raw = Files.createDirectory(home.resolve("nnU-Net raw"));
+        List<Integer> exitCodes = new ArrayList<>();
+        // The paths differ by 1 in their hash codes, so their numbers differ wherever the test runs.
+        for (String name : List.of("Ada's 1", "Ada's 2", "Ada's 2")) {
+            Files.writeString(Files.createDirectories(home.resolve(name)).resolve("dataset.json"), name);
+            String command = new SyntheticFolder(home.resolve(name)).nnUNet(RunSettings.DEFAULT);
+            var shell = new ProcessBuilder("sh", "-c", command.substring(0, command.indexOf("&& nnUNetv2")));
+            shell.environment().put("nnUNet_raw", raw.toString());
+            exitCodes.add(shell.start().waitFor());
+        }
+
+        assertThat(exitCodes).containsExactly(0, 0, 1);
+        assertThat(raw.toFile().listFiles()).hasSize(2).allSatisfy(copy -> assertThat(copy.list())
+                .containsExactly("dataset.json"));
     }
 
     @Test
