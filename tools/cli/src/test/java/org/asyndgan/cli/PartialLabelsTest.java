@@ -135,6 +135,58 @@ class PartialLabelsTest {
         assertThat(followAdvice(WarningCode.VOID_LABEL)).isEqualTo("a:3=ignore");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 255, -1})
+    void aValueAroundScribblesIsNotAClass(int marker) throws IOException {
+        write("a", ORGANS, (patient, x, z, organ) -> x % 7 == 2 ? organ : marker);
+        Files.delete(data.resolve("a/dataset.json"));
+
+        assertThat(open(""))
+                .extracting(Warning::text)
+                .singleElement()
+                .asString()
+                .contains("a:" + (marker & 0xFFFF) + "=ignore");
+        assertThat(open(marker + "=ignore")).extracting(Warning::code).containsOnly(WarningCode.SCRIBBLES);
+        assertThat(run.image().labels()).containsExactly(0, LIVER, SPLEEN);
+    }
+
+    @Test
+    void minusOneIsNotAClassEvenInAFewVoxels() throws IOException {
+        Annotator annotator = (patient, x, z, organ) -> x == 9 && z == 3 ? -1 : organ;
+        write("a", ORGANS, annotator);
+        assertThat(open("")).extracting(Warning::text).anyMatch(text -> text.contains("a:65535=ignore"));
+
+        write("a", ORGANS + ", \"ignore\": -1", annotator);
+        assertThat(open("")).isEmpty();
+    }
+
+    @Test
+    void patientsWithoutALesionAreHealthy() throws IOException {
+        Map<String, Annotator> lesions = Map.of(
+                "named as a tumour", (patient, x, z, organ) -> organ == SPLEEN && patient % 2 > 0 ? 0 : organ,
+                "tiny",
+                        (patient, x, z, organ) ->
+                                organ == SPLEEN && (patient % 2 > 0 || x != 23 || z % 4 > 0) ? 0 : organ,
+                "enclosed", (patient, x, z, organ) -> organ != LIVER ? 0 : patient % 2 == 0 && x / 2 == 4 ? 2 : LIVER);
+        for (var lesion : lesions.entrySet()) {
+            write("a", "\"liver\": 1, \"" + lesion.getKey() + "\": 2", lesion.getValue());
+
+            assertThat(open("")).as(lesion.getKey()).isEmpty();
+            assertThat(Inspection.of(folder, DatasetSummary.of(folder)).warnings())
+                    .extracting(Warning::code)
+                    .contains(WarningCode.HEALTHY_CASES);
+        }
+    }
+
+    @Test
+    void listsTheClassesThatOnlyRegionsName() throws IOException {
+        write("a", "\"organs\": [1, 2], \"spleen\": 2", ALL);
+        open("");
+
+        assertThat(Inspection.of(folder, DatasetSummary.of(folder)).remarks())
+                .contains("Classes: 0 background, 1 (part of organs), 2 spleen");
+    }
+
     @Test
     void aClassCanBeUnlabelledInSomeCases() throws IOException {
         write("a", ORGANS, (patient, x, z, organ) -> patient < 2 && organ == SPLEEN ? 0 : organ);

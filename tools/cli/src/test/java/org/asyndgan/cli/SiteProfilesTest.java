@@ -285,7 +285,7 @@ class SiteProfilesTest {
 
         assertThat(inspect()).doesNotContain("lost-class");
         assertThat(report).containsOnlyOnce("[lost-class]").contains("class 2 is narrower");
-        assertThat(firstMask(planned("a", "--image-size=64")).histogram()[2]).isZero();
+        assertThat(firstMask(planned("a", "--image-size=64")).histogram()[2]).isOne();
         String finer = advice(report, "--image-size");
         assertThat(inspect(finer)).doesNotContain("lost-class");
         assertThat(firstMask(planned("a", finer)).histogram()[2]).isPositive();

@@ -274,10 +274,16 @@ public final class MaskLibrary {
             // Gaps count towards the limit on stretching, or a hostile site could multiply both.
             spacing =
                     Math.min(spacing, Resize.MAX_STRETCH * run.image().sliceSpacing() * byIndex.size() / slots.size());
-            volumes.addAll(
-                    LazyList.partition(Resize.slices(slots, spacing, run.image().sliceSpacing()), maxDepth));
+            volumes.addAll(LazyList.partition(
+                    Resize.slices(slots, spacing, run.image().sliceSpacing(), this::classesIn), maxDepth));
         }
         return new LazyList<>(volumes.size(), index -> caseOf(volumes.get(index)));
+    }
+
+    private BitSet classesIn(int slot) {
+        BitSet classes = new BitSet();
+        IntStream.range(0, run.classes()).filter(packed(slot)::contains).forEach(classes::set);
+        return classes;
     }
 
     private SharedCase caseOf(List<Integer> slots) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.volume.LabelRounding;
 import org.asyndgan.imaging.volume.Slices;
 
 /**
@@ -90,10 +91,10 @@ public record DatasetJson(
     private static List<Integer> values(String name, JsonNode node) {
         List<Integer> values = new ArrayList<>();
         for (JsonNode value : node.isArray() ? node : List.of(node)) {
-            if (!value.asText().matches("\\d{1,5}(\\.0)?")) {
+            if (!value.asText().matches("(-1|\\d{1,5})(\\.0)?")) {
                 throw new IllegalArgumentException("the label " + name + " has the value " + value);
             }
-            values.add(value.asInt());
+            values.add(value.asInt() == -1 ? LabelRounding.MINUS_ONE : value.asInt());
         }
         return values;
     }

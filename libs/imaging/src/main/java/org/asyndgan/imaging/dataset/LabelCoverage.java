@@ -16,6 +16,8 @@ import org.asyndgan.imaging.image.RawImage;
  * @param sizes the size of each label value above 0 that occurs, in mm³ or pixels
  * @param sparse the values that seem to be labelled on only some slices, although the others count as annotated
  * @param filling the values that fill a whole slice of a volume that also has background and another class
+ * @param shares the fraction of the pixels of each value above 0; empty unless there are several, and background
+ * @param focal the values that are tiny, or lie mostly within one larger class, as lesions do
  * @param unlabelled the values that are declared as not annotated in this case
  * @param annotatedSlices the number of slices with any known pixel
  * @param unknown the fraction of unknown pixels in those slices
@@ -24,6 +26,8 @@ public record LabelCoverage(
         Map<Integer, Double> sizes,
         Set<Integer> sparse,
         Set<Integer> filling,
+        Map<Integer, Double> shares,
+        Set<Integer> focal,
         Set<Integer> unlabelled,
         int annotatedSlices,
         double unknown) {
@@ -33,10 +37,17 @@ public record LabelCoverage(
 
     private static final int WIDE_IN_PIXELS = 8;
 
+    /** No organ has as few voxels, and nobody skips slices of a structure with as few pixels per slice. */
+    private static final int TINY_VOXELS = 64;
+
+    private static final int TINY_PIXELS = 9;
+
     public LabelCoverage {
         sizes = Map.copyOf(sizes);
         sparse = Set.copyOf(sparse);
         filling = Set.copyOf(filling);
+        shares = Map.copyOf(shares);
+        focal = Set.copyOf(focal);
         unlabelled = Set.copyOf(unlabelled);
     }
 
@@ -58,7 +69,8 @@ public record LabelCoverage(
                 boolean isWide = Math.sqrt(sizes.get(value) / labelled / spacing[a]) >= WIDE_IN_SLICES * spacing[a];
                 boolean isLarge = histogram[value] >= labelled * WIDE_IN_PIXELS * WIDE_IN_PIXELS;
                 BitSet open = unknown.get(a).labelled();
-                if ((isWide && isLarge && axis.areIsolated(open)) || ((a == 0 || isLarge) && axis.hasPattern(open))) {
+                boolean isSkippable = isLarge || (a == 0 && histogram[value] > labelled * TINY_PIXELS);
+                if ((isWide && isLarge && axis.areIsolated(open)) || (isSkippable && axis.hasPattern(open))) {
                     sparse.add(value);
                 }
             }
@@ -70,6 +82,10 @@ public record LabelCoverage(
                 filling.add(first);
             }
         }
+        Map<Integer, Double> shares = new TreeMap<>();
+        if (histogram[0] > 0 && sizes.size() > 1) {
+            sizes.keySet().forEach(value -> shares.put(value, (double) histogram[value] / label.size()));
+        }
         int annotated = (int) IntStream.range(0, slices)
                 .filter(z -> loaded.ignored().nextClearBit(z * area) < (z + 1) * area)
                 .count();
@@ -78,9 +94,34 @@ public record LabelCoverage(
                 sizes,
                 sparse,
                 filling,
+                shares,
+                focal(label, histogram),
                 loaded.hosts().keySet(),
                 annotated,
                 annotated == 0 ? 0 : 1 - known / annotated / area);
+    }
+
+    private static Set<Integer> focal(RawImage label, int[] histogram) {
+        // The length of the border between each value and each other, along the rows.
+        Map<Integer, Map<Integer, Integer>> borders = new TreeMap<>();
+        for (int p = 1; p < label.size(); p++) {
+            int left = label.at(p - 1);
+            int right = label.at(p);
+            if (left != right && p % label.width() > 0) {
+                borders.computeIfAbsent(left, first -> new HashMap<>()).merge(right, 1, Integer::sum);
+                borders.computeIfAbsent(right, first -> new HashMap<>()).merge(left, 1, Integer::sum);
+            }
+        }
+        Set<Integer> focal = new TreeSet<>();
+        borders.forEach((value, lengths) -> {
+            int total = lengths.values().stream().mapToInt(Integer::intValue).sum();
+            boolean isEnclosed = lengths.keySet().stream()
+                    .anyMatch(host -> host > 0 && histogram[host] > histogram[value] && 2 * lengths.get(host) > total);
+            if (value > 0 && (isEnclosed || histogram[value] <= TINY_VOXELS)) {
+                focal.add(value);
+            }
+        });
+        return focal;
     }
 
     private static Map<Integer, List<LabelledSlices>> labelledByValue(RawImage label, int slices) {

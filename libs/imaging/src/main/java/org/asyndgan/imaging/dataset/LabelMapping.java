@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.LabelRounding;
 
 /**
  * Remaps label values before they become classes, such as {@code 255=1}.
@@ -53,7 +54,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
                 partial.add(declared.get());
                 continue;
             }
-            Matcher parts = RULE.matcher(text.strip());
+            Matcher parts = RULE.matcher(text.strip().replaceFirst("(?<=^|:)-1=", LabelRounding.MINUS_ONE + "="));
             if (!parts.matches()) {
                 throw new IllegalArgumentException(
                         "\"" + text + "\" is not a valid --label-map rule; use VALUE=CLASS,"

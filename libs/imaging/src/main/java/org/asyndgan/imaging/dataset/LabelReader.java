@@ -102,7 +102,8 @@ public final class LabelReader {
                     ErrorCode.LOSSY_LABEL,
                     "Label " + file
                             + " is compressed as a JPEG, which corrupts label values near edges."
-                            + " Export the labels again as PNG or TIFF.");
+                            + " Export the labels again as PNG or TIFF. If only JPEGs exist, convert them to grey PNG;"
+                            + " inspect then prints the thresholds for --label-map.");
         }
         if (label.isFloat()) {
             throw new DatasetException(

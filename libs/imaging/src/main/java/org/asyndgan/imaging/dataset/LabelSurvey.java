@@ -13,7 +13,8 @@ import org.asyndgan.imaging.image.RawImage;
 /**
  * Detects label values that are not classes: interpolated edges, JPEG artefacts and instance ids.
  *
- * <p>A value is soft (interpolated) if most of its pixels have both a smaller and a larger 8-neighbour. Values are
+ * <p>A value is soft (interpolated) if most of its pixels have both a smaller and a larger 8-neighbour, or are specks
+ * among other values. Values are
  * instance ids if they run from 1 without gaps, their count varies between images, and each forms a compact region.
  */
 public final class LabelSurvey {
@@ -34,19 +35,20 @@ public final class LabelSurvey {
     /** The value with which PASCAL VOC marks pixels that are not to be judged. */
     private static final int VOID = 255;
 
-    /** The maximum width of a void rim in pixels. VOC's rims are about 5 wide. */
-    private static final int MAX_RIM = 8;
+    /** Compression noise and the overshoot of interpolation stay within this fraction of the largest value. */
+    private static final double NOISE = 0.1;
+
+    private static final double OVERSHOOT = 1.3;
 
     private final SortedSet<Integer> values = new TreeSet<>();
-    private final SortedMap<Integer, long[]> softness = new TreeMap<>();
+    private final SortedMap<Integer, Softness> softness = new TreeMap<>();
     private final SortedSet<Integer> highest = new TreeSet<>();
     private boolean isWithoutGaps = true;
     private long spots;
     private long compactSpots;
     private boolean hasOneBesideLargest;
     private int framed;
-    private long voidPixels;
-    private long rimPixels;
+    private boolean hasVoid;
 
     public void add(RawImage label) {
         int[] histogram = label.histogram();
@@ -64,48 +66,23 @@ public final class LabelSurvey {
         highest.add(marks.get(marks.size() - 1));
         isWithoutGaps &= marks.get(0) == 1 && marks.get(marks.size() - 1) == marks.size();
         if (found.size() > SOFT_VALUES + 1) {
-            countSoft(label);
+            countSoft(label, NOISE * marks.get(marks.size() - 1));
         }
         countSpots(label, histogram);
-        if (marks.get(0) < NEAR && marks.get(marks.size() - 1) == VOID) {
-            voidPixels += histogram[VOID];
-            rimPixels += IntStream.range(0, label.size())
-                    .filter(p -> label.at(p) == VOID
-                            && (separates(label, p, 1, label.width())
-                                    || separates(label, p, label.width(), label.height())))
-                    .count();
-        }
+        hasVoid |= marks.get(0) < NEAR && marks.get(marks.size() - 1) == VOID;
     }
 
     /** Adds all labels of another survey. */
     public void addAll(LabelSurvey other) {
         values.addAll(other.values);
-        other.softness.forEach((value, counts) ->
-                softness.merge(value, counts.clone(), (a, b) -> new long[] {a[0] + b[0], a[1] + b[1]}));
+        other.softness.forEach((value, counts) -> softness.merge(value, counts, Softness::plus));
         highest.addAll(other.highest);
         isWithoutGaps &= other.isWithoutGaps;
         spots += other.spots;
         compactSpots += other.compactSpots;
         hasOneBesideLargest |= other.hasOneBesideLargest;
         framed += other.framed;
-        voidPixels += other.voidPixels;
-        rimPixels += other.rimPixels;
-    }
-
-    /** Whether a void pixel is in a short run along one axis that has different values at its two ends. */
-    private static boolean separates(RawImage label, int position, int stride, int length) {
-        int index = position / stride % length;
-        int before = 0;
-        int after = 0;
-        while (before < Math.min(index, MAX_RIM) && label.at(position - before * stride) == VOID) {
-            before++;
-        }
-        while (after < Math.min(length - 1 - index, MAX_RIM) && label.at(position + after * stride) == VOID) {
-            after++;
-        }
-        int first = label.at(position - before * stride);
-        int last = label.at(position + after * stride);
-        return before + after - 1 <= MAX_RIM && first != last && first != VOID && last != VOID;
+        hasVoid |= other.hasVoid;
     }
 
     private static boolean isFramed(RawImage label) {
@@ -121,31 +98,15 @@ public final class LabelSurvey {
         return marked >= ALL_ALONG * edge;
     }
 
-    private void countSoft(RawImage label) {
+    private void countSoft(RawImage label, double noise) {
         for (int y = 1; y < label.height() - 1; y++) {
             for (int x = 1; x < label.width() - 1; x++) {
                 int position = y * label.width() + x;
-                int value = label.at(position);
-                if (value > 0) {
-                    long[] counts = softness.computeIfAbsent(value, none -> new long[2]);
-                    counts[0]++;
-                    counts[1] += isBetween(label, position, value) ? 1 : 0;
+                if (label.at(position) > 0) {
+                    softness.merge(label.at(position), Softness.at(label, position, noise), Softness::plus);
                 }
             }
         }
-    }
-
-    private static boolean isBetween(RawImage label, int position, int value) {
-        boolean hasSmaller = false;
-        boolean hasLarger = false;
-        for (int dy = -label.width(); dy <= label.width(); dy += label.width()) {
-            for (int dx = -1; dx <= 1; dx++) {
-                int neighbour = label.at(position + dy + dx);
-                hasSmaller |= neighbour < value;
-                hasLarger |= neighbour > value;
-            }
-        }
-        return hasSmaller && hasLarger;
     }
 
     private void countSpots(RawImage label, int[] histogram) {
@@ -196,19 +157,16 @@ public final class LabelSurvey {
         return values.contains(1) && values.contains(255) && marks() == 2 && !hasOneBesideLargest;
     }
 
-    /** Values that look like the interpolated edges of a resized mask; empty if there are only a few. */
-    public List<Integer> softValues() {
-        List<Integer> soft = new ArrayList<>();
-        softness.forEach((value, counts) -> {
-            if (counts[1] >= SOFT_SHARE * counts[0]) {
-                soft.add(value);
-            }
-        });
-        return soft.size() >= SOFT_VALUES && soft.size() * 2 >= marks() ? soft : List.of();
+    /** Whether the labels look like masks that were resized with interpolation, anti-aliased or JPEG-compressed. */
+    public boolean isBlurred() {
+        long soft = softness.values().stream()
+                .filter(counts -> counts.soft() >= SOFT_SHARE * counts.pixels())
+                .count();
+        return (soft >= SOFT_VALUES && soft * 2 >= marks() && !isCounted()) || (looksLikeJpeg() && !looksLikeObjects());
     }
 
     /** Whether values cluster near 0 and 255, as in a binary mask after JPEG compression. */
-    public boolean looksLikeJpeg() {
+    private boolean looksLikeJpeg() {
         return values.contains(0)
                 && values.contains(255)
                 && values.last() == 255
@@ -216,14 +174,46 @@ public final class LabelSurvey {
                 && !values.subSet(256 - NEAR, 255).isEmpty();
     }
 
-    /** Whether 255 occurs in the same labels as small class numbers, as VOC's "do not judge" does. */
-    public boolean looksLikeVoid() {
-        return voidPixels > 0 && !looksLikeJpeg();
+    /** The class values above 0 that blurred labels had, ascending: those that fill areas more than any similar value. */
+    public List<Integer> valuesBeforeBlur() {
+        int near = (int) (NOISE * values.last());
+        List<Integer> found = new ArrayList<>();
+        softness.tailMap(near + 1).forEach((value, counts) -> {
+            boolean isPeak = softness.subMap(value - near, value + near + 1).values().stream()
+                    .allMatch(other -> other.flat() <= counts.flat());
+            if (isPeak
+                    && 4 * counts.flat() >= counts.pixels()
+                    && (found.isEmpty() || value > found.get(found.size() - 1) + near)) {
+                found.add(value);
+            }
+        });
+        // A thin structure fills no area.
+        if (found.isEmpty() || values.last() > OVERSHOOT * found.get(found.size() - 1)) {
+            found.add(values.last());
+        }
+        return found;
     }
 
-    /** Whether, in those labels, 255 mostly forms a thin rim between two other values. */
-    public boolean hasVoidRim() {
-        return 2 * rimPixels > voidPixels;
+    /** The mapping that rounds each value to 0 or to the nearest of {@link #valuesBeforeBlur}. */
+    public LabelMapping thresholds() {
+        List<LabelMapping.Rule> rules = new ArrayList<>();
+        int from = 1;
+        int previous = 0;
+        for (int value : valuesBeforeBlur()) {
+            int middle = (previous + value + 1) / 2;
+            if (from < middle) {
+                rules.add(new LabelMapping.Rule("", from, middle - 1, previous));
+            }
+            from = middle;
+            previous = value;
+        }
+        rules.add(new LabelMapping.Rule("", from, values.last() > 255 ? Character.MAX_VALUE : 255, previous));
+        return new LabelMapping(rules, List.of());
+    }
+
+    /** Whether 255 occurs in the same labels as small class numbers, as VOC's "do not judge" does. */
+    public boolean looksLikeVoid() {
+        return hasVoid && !isBlurred() && !looksLikeObjects();
     }
 
     /** The number of binary labels whose border is foreground; they may be inverted. */
@@ -233,12 +223,41 @@ public final class LabelSurvey {
 
     /** Whether the values look like instance ids. */
     public boolean looksLikeObjects() {
-        double compact = spots == 0 ? 0 : (double) compactSpots / spots;
-        boolean isCounted = isWithoutGaps && highest.size() > 1 && marks() >= NUMBERED && compact >= 0.8;
-        return isCounted || (marks() >= MANY && compact >= 0.9);
+        return isCounted() || (marks() >= MANY && compactSpots >= 0.9 * spots);
+    }
+
+    private boolean isCounted() {
+        return isWithoutGaps && highest.size() > 1 && marks() >= NUMBERED && compactSpots >= 0.8 * spots;
     }
 
     private int marks() {
         return values.contains(0) ? values.size() - 1 : values.size();
+    }
+
+    /** Counts the pixels of one value: all, the soft ones, and those whose neighbours differ by no more than noise. */
+    record Softness(long pixels, long soft, long flat) {
+
+        static Softness at(RawImage label, int position, double noise) {
+            int value = label.at(position);
+            int min = value;
+            int max = value;
+            int equal = 0;
+            int marked = 0;
+            for (int dy = -label.width(); dy <= label.width(); dy += label.width()) {
+                for (int dx = -1; dx <= 1; dx++) {
+                    int neighbour = label.at(position + dy + dx);
+                    min = Math.min(min, neighbour);
+                    max = Math.max(max, neighbour);
+                    equal += neighbour == value ? 1 : 0;
+                    marked += neighbour > 0 ? 1 : 0;
+                }
+            }
+            boolean isSoft = (min < value && value < max) || (equal <= 2 && marked > equal);
+            return new Softness(1, isSoft ? 1 : 0, max - min <= noise ? 1 : 0);
+        }
+
+        Softness plus(Softness other) {
+            return new Softness(pixels + other.pixels, soft + other.soft, flat + other.flat);
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -66,13 +67,14 @@ public final class Scan {
      * Decodes all channels.
      *
      * @param plane the plane in which a volume is sliced; {@link Plane#NONE} for its acquisition plane
-     * @throws org.asyndgan.base.CodedException ADG-205, 206, 210, 630, 631 or 635 if a file is invalid or the channels do not match
+     * @throws org.asyndgan.base.CodedException ADG-205, 206, 210, 221, 630, 631 or 635 if a file is invalid or the channels do not match
      */
     public static Scan read(ScanFiles files, Plane plane) {
         if (!files.isVolume()) {
             Scan scan = new Scan(files, Optional.empty());
             files.files().forEach(scan::addPicture);
             if (files.files().size() > 1) {
+                scan.requireNamesInStep();
                 scan.dropConstantChannels();
             }
             return scan;
@@ -89,8 +91,22 @@ public final class Scan {
                     numbers.size() > 1 ? numbers.get(i) : numbers.get(0) + i,
                     slices.channels().get(i));
         }
+        scan.requireNamesInStep();
         scan.dropConstantChannels();
         return scan;
+    }
+
+    /** A channel without a name, beside a name without a channel, shows that the names are numbered differently. */
+    private void requireNamesInStep() {
+        Set<Integer> named = files.channelNames().keySet();
+        if (!named.containsAll(channels.keySet()) && !channels.keySet().containsAll(named)) {
+            throw new DatasetException(
+                    ErrorCode.DATASET_JSON_INVALID,
+                    "Image " + files.first() + " has the channels " + channels.keySet() + ", but dataset.json names "
+                            + files.channelNames()
+                            + ", so channels would be dropped or confused. Give channel_names the"
+                            + " numbers of the files: CASE_0000, or the first volume of a file, is \"0\".");
+        }
     }
 
     /** A missing sequence is often filled with zeros. A scan that is constant as a whole is an empty image instead. */

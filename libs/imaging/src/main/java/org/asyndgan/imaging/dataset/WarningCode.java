@@ -12,6 +12,7 @@ public enum WarningCode {
     SKIPPED_FILES(Severity.MINOR),
     SITE_NAME(Severity.MINOR),
     SYNONYMS(Severity.SERIOUS),
+    UNDECLARED_CHANNEL(Severity.SERIOUS),
     UNUSED_CHANNEL(Severity.MINOR),
     UNUSED_CLASS(Severity.MINOR),
     UNUSED_STRUCTURE(Severity.MINOR),
@@ -60,6 +61,7 @@ public enum WarningCode {
 
     ABSENT_CLASS(Severity.SERIOUS),
     INCOMPLETE_CASES(Severity.SERIOUS),
+    HEALTHY_CASES(Severity.MINOR),
     SPARSE_SLICES(Severity.SERIOUS),
     SCRIBBLES(Severity.SERIOUS),
     UNUSED_CASES(Severity.MINOR),

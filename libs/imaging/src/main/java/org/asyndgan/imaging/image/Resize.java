@@ -1,15 +1,19 @@
 package org.asyndgan.imaging.image;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
@@ -19,7 +23,8 @@ import org.asyndgan.base.LazyList;
  *
  * <p>Images are downsampled by area averaging and upsampled bilinearly. Labels are upsampled by nearest neighbour. A
  * downsampled label pixel takes the largest foreground class if at least half of its area is foreground. An object that
- * would vanish keeps the one pixel that it covers most, if its area is at least a quarter of a pixel. This preserves
+ * would vanish keeps the one pixel that it covers most, if its area is at least a quarter of a pixel or its class
+ * would vanish with it. This preserves
  * small nuclei and tumours.
  *
  * @param height rows of the result
@@ -47,6 +52,56 @@ public record Resize(int height, int width) {
         int depth = slices.size();
         int count = depth == 1 ? 1 : (int) Math.max(1, Math.round(depth * Math.min(MAX_STRETCH, from / to)));
         return new LazyList<>(count, z -> slices.get((int) ((z + 0.5) * depth / count)));
+    }
+
+    /**
+     * Like {@link #slices(List, double, double)}, but a lesion that lies only on dropped slices replaces a nearby slice.
+     * A lesion is a run of consecutive slices that contain a class.
+     *
+     * @param classesOf the classes in a slice; called only if slices are dropped
+     */
+    public static <T> List<T> slices(List<T> slices, double from, double to, Function<T, BitSet> classesOf) {
+        int depth = slices.size();
+        List<Integer> chosen = new ArrayList<>(slices(new LazyList<>(depth, z -> z), from, to));
+        if (chosen.size() < depth) {
+            BitSet needed = new BitSet();
+            for (int[] run : runs(slices.stream().map(classesOf).toList())) {
+                int middle = (run[0] + run[1]) / 2;
+                ToIntFunction<Integer> distance = z -> Math.abs(chosen.get(z) - middle);
+                List<Integer> nearest = IntStream.range(0, chosen.size())
+                        .boxed()
+                        .sorted(Comparator.comparingInt(distance))
+                        .limit(2)
+                        .toList();
+                Optional<Integer> inside = nearest.stream()
+                        .filter(z -> chosen.get(z) >= run[0] && chosen.get(z) <= run[1])
+                        .findFirst();
+                inside.or(() -> nearest.stream().filter(z -> !needed.get(z)).findFirst())
+                        .ifPresent(z -> {
+                            chosen.set(z, inside.isPresent() ? chosen.get(z) : middle);
+                            needed.set(z);
+                        });
+            }
+        }
+        return new LazyList<>(chosen.size(), z -> slices.get(chosen.get(z)));
+    }
+
+    /** The first and last slice of each run of a class above 0, the shortest run first. */
+    private static List<int[]> runs(List<BitSet> classes) {
+        List<int[]> runs = new ArrayList<>();
+        for (int z = 0; z < classes.size(); z++) {
+            for (int k : classes.get(z).stream().toArray()) {
+                if (k > 0 && (z == 0 || !classes.get(z - 1).get(k))) {
+                    int last = z;
+                    while (last + 1 < classes.size() && classes.get(last + 1).get(k)) {
+                        last++;
+                    }
+                    runs.add(new int[] {z, last});
+                }
+            }
+        }
+        runs.sort(Comparator.comparingInt(run -> run[1] - run[0]));
+        return runs;
     }
 
     /** Lists numbered slices in order, with each gap in the numbers filled by the nearest slice. Very long gaps are shortened. */
@@ -174,7 +229,7 @@ public record Resize(int height, int width) {
 
     private void keepSmallObjects(LabelMap labels, byte[] result) {
         double pixelArea = (double) labels.height() / height * labels.width() / width;
-        if (pixelArea <= 1) {
+        if (labels.height() <= height && labels.width() <= width) {
             return;
         }
         ConnectedComponents objects = new ConnectedComponents(labels);
@@ -182,14 +237,30 @@ public record Resize(int height, int width) {
         for (int p = 0; p < labels.size(); p++) {
             kept[objects.at(p)] |= result[target(labels, p)] == labels.at(p);
         }
+        int[] areas = new int[labels.classes()];
+        for (byte k : result) {
+            areas[k]++;
+        }
         Map<Integer, Map<Integer, Integer>> lost = new HashMap<>();
         for (int p = 0; p < labels.size(); p++) {
             int object = objects.at(p);
-            if (object > 0 && !kept[object] && objects.area(object) >= MIN_OBJECT * pixelArea) {
+            if (object > 0
+                    && !kept[object]
+                    && (objects.area(object) >= MIN_OBJECT * pixelArea || areas[labels.at(p)] == 0)) {
                 lost.computeIfAbsent(object, none -> new HashMap<>()).merge(target(labels, p), 1, Integer::sum);
             }
         }
-        lost.forEach((object, cover) -> result[mostCovered(cover)] = (byte) objects.classOf(object));
+        Comparator<Integer> largestFirst = Comparator.comparing(object -> -objects.area(object));
+        for (int object : lost.keySet().stream().sorted().sorted(largestFirst).toList()) {
+            int k = objects.classOf(object);
+            int pixel = mostCovered(lost.get(object));
+            boolean isLastOfItsClass = result[pixel] > 0 && areas[result[pixel]] == 1;
+            if (!isLastOfItsClass && (areas[k] == 0 || objects.area(object) >= MIN_OBJECT * pixelArea)) {
+                areas[result[pixel]]--;
+                areas[k]++;
+                result[pixel] = (byte) k;
+            }
+        }
     }
 
     /** The output pixel that contains the centre of a source pixel. */

@@ -21,6 +21,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.volume.LabelRounding;
 import org.asyndgan.imaging.volume.Plane;
 
 /** Finds signs that one site's labels are partial although nothing declares it. */
@@ -37,7 +38,17 @@ public final class AnnotationSurvey {
 
     private static final double MAX_UNKNOWN = 0.5;
 
-    private static final Pattern MARKER = Pattern.compile("(?i)(un|not.?)(labell?ed|annotated)|ignore(d|.?label)");
+    /** A value that covers this much of most labels marks what is not annotated. Less suffices for the highest, if it has no name. */
+    private static final double MARKER_SHARE = 0.9;
+
+    private static final double UNNAMED_MARKER_SHARE = 0.6;
+
+    private static final Pattern MARKER =
+            Pattern.compile("(?i)(un|not.?)(labell?ed|annotated|drawn|known)|ignore(d|.?label|.?index)|void");
+
+    private static final Pattern LESION = Pattern.compile(
+            "(?i)tumou?r|l[eä]sion|cancer|metasta|nodule|[cz]yst|polyp|ha?emorrhage|bleed|infarct|stroke|aneurysm|fracture"
+                    + "|effusion|embol|thromb|calcif|stone|necro|(?<!st)oma(?![a-z])|edema|(?<![a-z])(mass(es)?|gtv)(?![a-z])");
 
     private final SiteFolder site;
     private final Map<CaseFiles, LabelCoverage> cases = new LinkedHashMap<>();
@@ -115,10 +126,22 @@ public final class AnnotationSurvey {
                             + (site.cases(Split.TRAIN).isEmpty() ? "test" : "training") + " cases"
                             + howToDeclare(site.name(), absent)));
         }
-        long organs = classes.values().stream().filter(this::isOrgan).count();
-        List<Integer> patchy = undeclared.stream()
-                .filter(value -> !absent.contains(value) && isPatchy(value, organs))
-                .toList();
+        List<Integer> markers = markers();
+        long organs = classes.values().stream()
+                .filter(value -> hasUniformSize(value) && !isLesion(value))
+                .count();
+        Map<Boolean, List<Integer>> byLesion = undeclared.stream()
+                .filter(value -> !absent.contains(value) && !markers.contains(value) && isPatchy(value, organs))
+                .collect(Collectors.partitioningBy(this::isLesion));
+        List<Integer> lesions = byLesion.get(true);
+        if (!lesions.isEmpty()) {
+            warnings.add(warning(
+                    WarningCode.HEALTHY_CASES,
+                    "has " + names(classes, lesions)
+                            + " in only some of its cases, as is usual for a lesion. The others count as free of it"
+                            + howToDeclare(site.name(), lesions)));
+        }
+        List<Integer> patchy = byLesion.get(false);
         if (!patchy.isEmpty()) {
             warnings.add(warning(
                     WarningCode.INCOMPLETE_CASES,
@@ -128,15 +151,16 @@ public final class AnnotationSurvey {
         List<Integer> sparse = classes.values().stream()
                 .filter(value -> areMany(count(one -> one.sparse().contains(value))))
                 .toList();
-        List<Integer> markers =
-                classes.values().stream().skip(1).filter(this::isMarker).toList();
         if (!markers.isEmpty()) {
-            warnings.add(warning(
-                    sparse.isEmpty() ? WarningCode.VOID_LABEL : WarningCode.SPARSE_SLICES,
-                    "seems to mark what is not annotated with " + names(classes, markers) + ". If so, use "
-                            + site.labelMapping()
-                                    .adviceToMove(site.name(), Map.of(markers.get(0), LabelMapping.IGNORED))
-                            + "; otherwise it is trained and scored as a class."));
+            warnings.add(
+                    warning(
+                            sparse.isEmpty() ? WarningCode.VOID_LABEL : WarningCode.SPARSE_SLICES,
+                            "seems to mark what is not annotated with " + names(classes, markers)
+                                    + (markers.contains(LabelRounding.MINUS_ONE) ? " (which -1 is read as)" : "")
+                                    + ". If so, use "
+                                    + site.labelMapping()
+                                            .adviceToMove(site.name(), Map.of(markers.get(0), LabelMapping.IGNORED))
+                                    + "; if it is the background, map it to 0. Otherwise it is trained and scored as a class."));
         } else if (!sparse.isEmpty()) {
             warnings.add(warning(
                     WarningCode.SPARSE_SLICES,
@@ -160,10 +184,25 @@ public final class AnnotationSurvey {
         return warnings;
     }
 
-    private boolean isMarker(int value) {
-        boolean isNamedSo =
-                MARKER.matcher(site.classNames().getOrDefault(value, "")).matches();
-        return isNamedSo || areMany(count(one -> one.filling().contains(value)));
+    /** The label values that seem to mark what is not annotated, ascending. */
+    List<Integer> markers() {
+        List<Integer> values = cases.values().stream()
+                .flatMap(one -> one.sizes().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return values.stream()
+                .filter(value -> isMarker(value, value.equals(values.get(values.size() - 1))))
+                .toList();
+    }
+
+    private boolean isMarker(int value, boolean isHighest) {
+        String name = site.classNames().getOrDefault(value, "");
+        double share = isHighest && name.isEmpty() ? UNNAMED_MARKER_SHARE : MARKER_SHARE;
+        return MARKER.matcher(name).matches()
+                || (value == LabelRounding.MINUS_ONE && hasVolumes() && name.isEmpty())
+                || areMany(count(one -> one.filling().contains(value)))
+                || 2 * count(one -> one.shares().getOrDefault(value, 0.0) >= share) > cases.size();
     }
 
     private boolean isAbsent(int value) {
@@ -176,19 +215,31 @@ public final class AnnotationSurvey {
             return true;
         }
         // An empty label may be a healthy patient's, but not if the others have several organs.
-        return isOrgan(value)
+        return hasUniformSize(value)
                 && areMany(count(one -> !one.sizes().containsKey(value)
                         && one.annotatedSlices() > 0
                         && (organs > 1 || !one.sizes().isEmpty())));
     }
 
-    private boolean isOrgan(int value) {
+    /** Whether a healthy patient would lack the class. A structure with a file of its own is judged only by its name. */
+    private boolean isLesion(int value) {
+        return LESION.matcher(site.classNames().getOrDefault(value, "")).find()
+                || (structures.isEmpty()
+                        && 2 * count(one -> one.focal().contains(value))
+                                > count(one -> one.sizes().containsKey(value)));
+    }
+
+    private boolean hasVolumes() {
+        return site.cases().get(0).scan().isVolume();
+    }
+
+    private boolean hasUniformSize(int value) {
         double[] sizes = cases.values().stream()
                 .filter(one -> one.sizes().containsKey(value))
                 .mapToDouble(one -> one.sizes().get(value))
                 .sorted()
                 .toArray();
-        return site.cases().get(0).scan().isVolume()
+        return hasVolumes()
                 && sizes.length >= MIN_ORGAN_CASES
                 && sizes[3 * sizes.length / 4] <= MAX_ORGAN_SPREAD * sizes[sizes.length / 4];
     }

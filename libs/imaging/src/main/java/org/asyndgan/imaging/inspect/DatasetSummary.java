@@ -6,14 +6,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -54,6 +58,15 @@ public record DatasetSummary(
             warnings.addAll(found.warnings());
         }
         var profile = new DataProfile(sites.stream().collect(Collectors.toMap(Site::name, Site::profile)));
+        long values = sites.stream()
+                .flatMap(site -> site.labelValues().stream())
+                .distinct()
+                .count();
+        for (Warning warning : warnings) {
+            if (warning.code() == WarningCode.BLURRED_LABELS && values > LabelMap.MAX_CLASSES) {
+                throw new DatasetException(ErrorCode.LABELS_UNUSABLE, warning.text());
+            }
+        }
         profile.requireWithinLimits("under " + folder.root());
         if (plane == Plane.NONE
                 && profile.grid().hasVolumes()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.Augmentation;
@@ -34,6 +35,12 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     /** Until these are fixed, the label values are not classes, and advice about missing ones would mislead. */
     private static final Set<WarningCode> NOT_CLASSES = Set.of(
             WarningCode.LABEL_VALUES, WarningCode.INSTANCE_IDS, WarningCode.BLURRED_LABELS, WarningCode.NO_FOREGROUND);
+
+    private static final Set<WarningCode> CAUSED_BY_BLUR = Set.of(
+            WarningCode.UNNAMED_LABELS,
+            WarningCode.ABSENT_CLASS,
+            WarningCode.INCOMPLETE_CASES,
+            WarningCode.SPARSE_SLICES);
 
     public Inspection {
         lines = List.copyOf(lines);
@@ -84,7 +91,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     private static List<String> ofAllSites(DatasetFolder folder, DatasetSummary summary) {
         List<String> notes = new ArrayList<>(summary.notes());
         if (!summary.profile().classNames().isEmpty()) {
-            notes.add("Classes: " + listed(summary.profile().classNames()));
+            notes.add("Classes: " + listed(classNames(summary)));
         }
         Set<String> columns = new LinkedHashSet<>();
         folder.sites().forEach(site -> columns.addAll(site.skipped().columns()));
@@ -95,6 +102,23 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             notes.add("Folders that are not sites: " + String.join(", ", folder.skipped()));
         }
         return notes;
+    }
+
+    /** Describes every class. One without a name is described by the regions that contain it. */
+    private static Map<Integer, String> classNames(DatasetSummary summary) {
+        Map<Integer, String> names = new TreeMap<>();
+        for (int value : summary.classes().values()) {
+            String regions = summary.profile().regions().entrySet().stream()
+                    .filter(region -> region.getValue().contains(value))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.joining(" and "));
+            names.put(
+                    value,
+                    summary.profile()
+                            .classNames()
+                            .getOrDefault(value, regions.isEmpty() ? "(unnamed)" : "(part of " + regions + ")"));
+        }
+        return names;
     }
 
     static String listed(Map<Integer, String> byValue) {
@@ -178,6 +202,9 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                         SiteName.refusal(site.name())
                                 + ". Give the worker another name with --name; for train, rename the folder."));
             }
+        }
+        if (warnings.stream().anyMatch(warning -> warning.code() == WarningCode.BLURRED_LABELS)) {
+            warnings.removeIf(warning -> CAUSED_BY_BLUR.contains(warning.code()));
         }
         return warnings;
     }

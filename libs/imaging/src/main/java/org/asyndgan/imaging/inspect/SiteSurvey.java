@@ -96,7 +96,8 @@ final class SiteSurvey {
 
     private void requireFewValues(CaseFiles file) {
         int found = labels.values().size();
-        if (found > LabelMap.MAX_CLASSES) {
+        // Advice for blurred labels waits for all cases, because later ones may have other classes.
+        if (found > LabelMap.MAX_CLASSES && !labels.isBlurred()) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "With label " + file.label() + ", the site's labels contain " + found
@@ -108,7 +109,11 @@ final class SiteSurvey {
         }
     }
 
+    /** Returns the statistics; fails with ADG-214 if blurred labels have too many distinct values. */
     DatasetSummary.Site site() {
+        if (labels.values().size() > LabelMap.MAX_CLASSES) {
+            throw new DatasetException(ErrorCode.LABELS_UNUSABLE, howToSharpen());
+        }
         return new DatasetSummary.Site(
                 folder,
                 sizes,
@@ -200,7 +205,7 @@ final class SiteSurvey {
                     WarningCode.NO_BACKGROUND,
                     site + ": no label contains 0, the background value; map the background to 0 with"
                             + " --label-map, such as 1=0."));
-        } else if (foreground / cases > MOSTLY_MARKED) {
+        } else if (foreground / cases > MOSTLY_MARKED && annotation.markers().isEmpty()) {
             warnings.add(new Warning(
                     WarningCode.INVERTED_LABELS,
                     String.format(
@@ -217,7 +222,8 @@ final class SiteSurvey {
                             + " class, merge them with --label-map 255=1."));
         }
         if (labels.looksLikeVoid()
-                && (isByIndex || (labels.hasVoidRim() && !folder.classNames().containsKey(255)))) {
+                && !annotation.markers().contains(255)
+                && (isByIndex || !folder.classNames().containsKey(255))) {
             warnings.add(new Warning(
                     WarningCode.VOID_LABEL,
                     site + ": the label value 255 occurs beside small class numbers. In PASCAL VOC it"
@@ -235,11 +241,8 @@ final class SiteSurvey {
             // Named values are classes, whatever their shape.
             return warnings;
         }
-        if (labels.looksLikeJpeg()) {
-            warnings.add(new Warning(
-                    WarningCode.BLURRED_LABELS,
-                    site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."
-                            + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
+        if (labels.isBlurred()) {
+            warnings.add(new Warning(WarningCode.BLURRED_LABELS, howToSharpen()));
         } else if (labels.looksLikeObjects()) {
             warnings.add(
                     new Warning(
@@ -247,14 +250,25 @@ final class SiteSurvey {
                             site + ": the " + labels.values().size()
                                     + " label values look like instance ids, not classes; merge them with --label-map 1-65535=1. If"
                                     + " they are anatomical structures, group them, for example with --label-map 1-36=1,37-90=2."));
-        } else if (!labels.softValues().isEmpty()) {
-            warnings.add(new Warning(
-                    WarningCode.BLURRED_LABELS,
-                    site + ": the label values "
-                            + labels.softValues().stream().map(String::valueOf).collect(Collectors.joining(", "))
-                            + " look like the interpolated edges of a resized mask. Export the labels again without"
-                            + " smoothing, or map them with --label-map, such as 1-127=0,128-255=255."));
         }
         return warnings;
+    }
+
+    private String howToSharpen() {
+        String problem = "Site " + folder.name() + ": the " + labels.values().size()
+                + " label values look like masks that were resized with interpolation, anti-aliased or JPEG-compressed. ";
+        String export = "export the labels again as PNG or NIfTI, resized by nearest neighbour";
+        if (isByIndex || !colours.isEmpty()) {
+            return problem + "Colours have no threshold, so " + export + ".";
+        }
+        List<Integer> classes = labels.valuesBeforeBlur();
+        String flag = "--label-map " + labels.thresholds();
+        return problem
+                + (classes.size() == 1
+                        ? "Threshold them with " + flag + ", or " + export + "."
+                        : "Their classes seem to be " + classes + ". If you can, " + export
+                                + ". Otherwise threshold them with " + flag
+                                + ", which can leave a thin rim of a lower class around a higher one.")
+                + " The prefix " + folder.name() + ": limits a rule to this site.";
     }
 }

@@ -87,11 +87,10 @@ final class UnusedInputs {
         });
         for (int number : channels) {
             if (!declared.isEmpty() && !declared.containsKey(number)) {
-                warnings.add(
-                        warning(
-                                WarningCode.UNUSED_CHANNEL,
-                                "channel number " + number
-                                        + " has no name, so it matches no named channel. Add it to channel_names in dataset.json."));
+                warnings.add(warning(
+                        WarningCode.UNDECLARED_CHANNEL,
+                        "channel number " + number
+                                + " has no name, so it would not be used. Add it to channel_names in dataset.json."));
             }
         }
         return warnings;

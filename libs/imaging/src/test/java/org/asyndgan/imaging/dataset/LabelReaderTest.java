@@ -175,12 +175,12 @@ class LabelReaderTest {
     @CsvSource({
         "true, 1 1 0 255 255 0, true",
         "false, 0 255 255 1 1 0, true",
-        "false, 1 1 0 255 255 0, false",
-        "false, 0 1 255 255 1 0, false",
+        "false, 1 1 0 255 255 0, true",
+        "false, 0 1 255 255 1 0, true",
         "false, 0 255 255 128 128 0, false",
         "true, 0 128 255 255 0 0, false"
     })
-    void warnsOfVoidInPalettesAndThinRims(boolean hasPalette, String row, boolean warns) {
+    void warnsOfVoidBesideSmallClassNumbers(boolean hasPalette, String row, boolean warns) {
         int[] samples =
                 Arrays.stream(row.split(" ")).mapToInt(Integer::parseInt).toArray();
         writeCase(
@@ -204,7 +204,8 @@ class LabelReaderTest {
 
         refused("Label " + jpeg
                 + " is compressed as a JPEG, which corrupts label values near edges."
-                + " Export the labels again as PNG or TIFF. (ADG-217)");
+                + " Export the labels again as PNG or TIFF. If only JPEGs exist, convert them to grey PNG;"
+                + " inspect then prints the thresholds for --label-map. (ADG-217)");
     }
 
     @Test
@@ -288,8 +289,8 @@ class LabelReaderTest {
     void refusesRulesForASiteThatIsMissing() {
         TestImages.site(root.resolve("mercy"), 1);
 
-        assertThatThrownBy(() -> DatasetFolder.open(root).with(LabelMapping.parse(List.of("Mercy:255=1"))))
-                .hasMessage("The label mapping names the site Mercy, but " + root + " has only mercy. Use the"
+        assertThatThrownBy(() -> DatasetFolder.open(root).with(LabelMapping.parse(List.of("merci:255=1"))))
+                .hasMessage("The label mapping names the site merci, but " + root + " has only mercy. Use the"
                         + " site's folder name in --label-map. (ADG-219)");
     }
 

@@ -3,6 +3,10 @@ package org.asyndgan.imaging.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -105,13 +109,32 @@ class ResizeTest {
         }
 
         @Test
-        void dropASpeckOfNoise() {
-            // One pixel covers a sixteenth of the new pixel's area.
+        void dropASpeckOfNoiseButNoClass() {
+            // One pixel covers a sixteenth of the new pixel's area. Class 1 also has an object of four pixels.
             byte[] indices = new byte[64];
             indices[9] = 1;
-            LabelMap labels = LabelMap.of(8, 8, 2, indices);
+            indices[14] = 2;
+            Arrays.fill(indices, 60, 64, (byte) 1);
+            LabelMap labels = LabelMap.of(8, 8, 3, indices);
 
-            assertThat(new Resize(2, 2).of(labels).toArray()).containsExactly(0, 0, 0, 0);
+            assertThat(new Resize(2, 2).of(labels).toArray()).containsExactly(0, 2, 0, 1);
+        }
+
+        @Test
+        void keepALesionIfOneAxisShrinksAndTheOtherGrows() {
+            LabelMap labels = LabelMap.of(1, 4, 2, new byte[] {0, 1, 0, 0});
+
+            assertThat(new Resize(4, 1).of(labels).histogram()[1]).isPositive();
+        }
+
+        @Test
+        void keepLesionsThatLieOnDroppedSlices() {
+            // Of 15 slices, the nearest are 2, 7 and 12. Class 1 is on all, class 2 on slice 5, and class 3 on slice 8.
+            List<Integer> slices = IntStream.range(0, 15).boxed().toList();
+
+            assertThat(Resize.slices(
+                            slices, 1, 5, z -> BitSet.valueOf(new long[] {z == 5 ? 0b110 : z == 8 ? 0b1010 : 0b10})))
+                    .containsExactly(2, 5, 8);
         }
 
         @Test

@@ -107,10 +107,11 @@ class DatasetSummaryTest {
 
     @Test
     void refusesLabelsThatAreNotClasses() {
-        int[] label = new int[256];
-        Arrays.setAll(label, i -> i);
-        TestImages.grey(root.resolve("mercy/images/a.png"), 16, new int[256]);
-        TestImages.grey(root.resolve("mercy/labels/a.png"), 16, label);
+        // 255 separate pixels.
+        int[] label = new int[32 * 32];
+        Arrays.setAll(label, p -> p % 2 == 0 && p / 32 % 2 == 0 ? p / 64 * 16 + p % 32 / 2 : 0);
+        TestImages.grey(root.resolve("mercy/images/a.png"), 32, new int[label.length]);
+        TestImages.grey(root.resolve("mercy/labels/a.png"), 32, label);
 
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)

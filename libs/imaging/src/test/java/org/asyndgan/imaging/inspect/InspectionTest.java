@@ -205,10 +205,9 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/a.png"), 8, label);
 
             assertThat(serious())
-                    .containsExactly(
-                            "Site mercy: the label values 40, 80, 120, 160 look like the interpolated edges of a"
-                                    + " resized mask. Export the labels again without smoothing, or map them with"
-                                    + " --label-map, such as 1-127=0,128-255=255.");
+                    .singleElement()
+                    .asString()
+                    .contains("interpolation", "--label-map 1-99=0,100-255=200");
         }
 
         @Test
@@ -220,9 +219,7 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/images/a.png"), 8, image(3));
             TestImages.grey(root.resolve("mercy/labels/a.png"), 8, label);
 
-            assertThat(serious())
-                    .containsExactly("Site mercy: label values cluster near 0 and 255, which suggests JPEG artefacts."
-                            + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
+            assertThat(serious()).singleElement().asString().contains("JPEG", "--label-map 1-127=0,128-255=255");
             assertThat(inspect(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
                             .seriousWarnings())
                     .isEmpty();

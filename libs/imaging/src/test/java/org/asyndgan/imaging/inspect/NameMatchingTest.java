@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Inspects sites whose files, patients, classes and channels are named in different ways. */
 class NameMatchingTest {
@@ -262,7 +263,25 @@ class NameMatchingTest {
     void namesAChannelFileThatDatasetJsonOmits() throws IOException {
         channels("a", "{'0': 'T1'}");
 
-        assertThat(report()).containsPattern("number 1.*unused-channel");
+        assertThat(report()).containsPattern("number 1.*undeclared-channel");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'1': 'T1', '2': 'T2'}", "{'0': 'T1', '2': 'T2'}", "{'T1': 1, 'T2': 2}", "{'2': 'T2'}"})
+    void refusesChannelNamesThatAreNumberedUnlikeTheFiles(String names) throws IOException {
+        channels("a", names);
+
+        assertThatThrownBy(this::report).hasMessageContainingAll("[0, 1]", "2=T2", "channel_names", "ADG-221");
+    }
+
+    @Test
+    void takesChannelNamesOutOfOrderAndWithTheGapsOfTheFiles() throws IOException {
+        image("a/images/p_0001");
+        image("a/images/p_0003");
+        label("a/labels/p", 1);
+        describe("a", "{'3': 'T2', '1': 'T1'}", "'liver': 1");
+
+        assertThat(report()).contains("channels T1, T2").doesNotContain("-channel]");
     }
 
     @Test

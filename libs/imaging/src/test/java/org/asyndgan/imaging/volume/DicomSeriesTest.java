@@ -575,6 +575,7 @@ class DicomSeriesTest {
 
             refuses("The labels in " + folder.resolve("labels/p1") + " contain 0.5, but labels must be integers from 0"
                     + " to 65535 (tolerance 0.050). Save them as unscaled integers, resampled by nearest neighbour."
+                    + " Threshold an interpolated binary mask at half its maximum. Store what is not annotated as -1 or 255."
                     + " (ADG-631)");
         }
     }

@@ -257,7 +257,7 @@ class SlicesTest {
         }
 
         @ParameterizedTest
-        @ValueSource(doubles = {-1, .5, .99, 65536, Double.NaN, Double.POSITIVE_INFINITY})
+        @ValueSource(doubles = {-2, .5, .99, 65536, Double.NaN, Double.POSITIVE_INFINITY})
         void andRefusesInvalidClassValues(double value) throws IOException {
             writeCase(volume(COUNT), volume(0, value, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 

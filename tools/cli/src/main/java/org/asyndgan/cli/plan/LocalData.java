@@ -74,7 +74,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         return sites().size() + (sites().size() == 1 ? " site" : " sites") + " with training cases (" + each + "), "
                 + summary.cases(Split.TEST) + " held-out test cases, " + "channels "
                 + String.join(", ", Modality.names(summary.profile().channels()))
-                + ", " + summary.classes().classes() + " classes";
+                + ", " + summary.classes().classes() + " classes including the background";
     }
 
     /** The sites that have training images, ordered by name. */
