@@ -88,6 +88,11 @@ public record RunSettings(
                 draft.steps() < steps,
                 "draft.steps " + draft.steps() + " leaves none of the " + steps
                         + " steps for the refiner; lower it or raise steps");
+        require(
+                generator.organs().stream()
+                        .allMatch(value -> value == 0 || image.labels().indexOf(value) > 0),
+                "generator.organs " + generator.organs() + " has a value that is not among the labels " + image.labels()
+                        + "; give the organs' label values, or 0 for none");
         requireRange("batchSize", batchSize, 1, 4096);
         requireRate("learningRate", learningRate);
         requireRange("quorum", quorum, 0, 10_000);
@@ -494,9 +499,13 @@ public record RunSettings(
             @Help(
                             "Number of pictures or slices in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
                     int samples,
-            @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
+            @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks,
+            @Help(
+                            "Label values that new masks treat as organs, not lesions; 0 means none; found from the masks if empty")
+                    List<Integer> organs) {
 
         public GeneratorSettings {
+            organs = List.copyOf(organs);
             requireRange("generator.width", width, 1, 256);
             requireRange("generator.blocks", blocks, 1, 32);
             requireShare("generator.dropout", dropout);

@@ -132,8 +132,7 @@ public final class DatasetPlan {
                     progress.run();
                     return realMask(all.get(i));
                 }),
-                run.sliceDistance(),
-                run.image().body(),
+                run,
                 new Seed(run.seed()).at("release").at("masks"));
         return new LazyList<>(templates.size(), number -> {
             Template template = templates.get(number);

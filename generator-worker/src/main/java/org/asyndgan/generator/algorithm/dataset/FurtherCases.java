@@ -45,7 +45,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         List<CaseMask> masks = file.masks();
         Predicate<CaseMask> hasRequired = mask -> required.stream().allMatch(mask::contains);
         List<Integer> templates = examples(hasRequired);
-        var model = new FramedMaskModel(masks, run.sliceDistance(), run.image().body(), seed.at("masks"));
+        var model = new FramedMaskModel(masks, run, seed.at("masks"));
         return new LazyList<>(count, number -> {
             for (int attempt = 0; attempt < MAX_ATTEMPTS && !templates.isEmpty(); attempt++) {
                 int template = templates.get((number + attempt) % templates.size());

@@ -1,133 +1,145 @@
 package org.asyndgan.generator.algorithm.mask;
 
-import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
-import org.asyndgan.imaging.image.LabelMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.asyndgan.imaging.mask.Extent;
 
-/** A new mask while its structures are added. */
+/** A new mask with its organs, while lesions and vessels are placed in it one by one. They never touch each other. */
 final class Canvas {
 
-    private static final int PLACEMENTS = 20;
+    static final int MAX_PROBES = 128;
 
-    /** Limits the rendered voxels, as a multiple of the mask's. Further structures are left out. */
-    private static final int MAX_WORK = 20;
+    private static final int PLACEMENTS = 100;
 
-    /** Limits the layers of all blends. Further structures come from single donors. */
-    private static final int MAX_LAYERS = 2 * LabelMap.MAX_CLASSES;
+    /** A piece this much smaller than the largest one, and within as many of its standard deviations, is its satellite. */
+    private static final double SATELLITE_SHARE = 0.05;
 
-    final Voxels voxels;
-    private final int body;
-    private final Pose frame;
-    private long work;
-    private int layers;
+    private static final double SATELLITE_REACH = 3.5;
 
-    /** Starts with a copy of a mask that is empty or has only a body, with these bounds. */
-    Canvas(Voxels start, int body, Extent outline) {
-        this.voxels = new Voxels(start.depth, start.height, start.width);
-        this.body = outline.count() > 0 ? body : 0;
-        this.frame = new Pose(outline::centre, outline::spread);
-        System.arraycopy(start.labels, 0, voxels.labels, 0, start.labels.length);
+    private final Voxels mask;
+    private final Extent[] hosts;
+    private final BitSet taken = new BitSet();
+    private final SplittableRandom random;
+    private final Piece largest;
+
+    /** The new piece that replaces the template's largest. */
+    private final Extent replacement = new Extent();
+
+    Canvas(Voxels mask, int classes, Piece largest, SplittableRandom random) {
+        this.mask = mask;
+        this.hosts = mask.extents(classes);
+        this.largest = largest;
+        this.random = random;
     }
 
-    /** Where a real structure would lie in this mask: relative to the body if both have one, or else to the image. */
-    Pose poseOf(Structure real) {
-        if (body > 0 && real.source.hasBody()) {
-            return real.pose.moved(real.source.frame(), frame);
-        }
-        return real.pose.moved(
-                Pose.ofImage(real.source.depth(), voxels.width), Pose.ofImage(voxels.depth, voxels.width));
+    /** The pose to which positions in a host refer: its own, or the image's for the background and a missing host. */
+    static Pose reference(Voxels mask, Extent host) {
+        return host.count() > 0 ? Pose.of(host) : Pose.ofFrame(mask);
     }
 
-    /** Counts a blend of this many layers, and returns whether it is within the limit. */
-    boolean reserve(int count) {
-        layers += count;
-        return layers <= MAX_LAYERS;
-    }
-
-    boolean isExhausted() {
-        return work > (long) MAX_WORK * voxels.labels.length;
-    }
-
-    /** Adds an organ at its pose. It may extend beyond the body, because cutting it would open its wall. */
-    void add(Deformation.Shape shape, Pose pose, Deformation deformation, SplittableRandom random) {
-        int[] start = new int[3];
-        int[] length = new int[3];
-        Arrays.setAll(start, axis -> Math.max(0, (int) pose.centre(axis) - half(pose, axis)));
-        Arrays.setAll(
-                length, axis -> Math.max(0, Math.min(voxels.length(axis) - start[axis], 2 * half(pose, axis) + 1)));
-        Voxels box = new Voxels(length[0], length[1], length[2]);
-        deformation.render(shape, new Pose(axis -> pose.centre(axis) - start[axis], pose::spread), box, random);
-        paint(box, start, 0);
-    }
-
-    /** Adds a lesion or cell of this size at the first of several positions where it fits, or cut to fit the best. */
-    void place(
-            Deformation.Shape shape,
-            Pose size,
-            Supplier<Pose> positions,
-            Deformation deformation,
-            SplittableRandom random) {
-        int[] half = new int[3];
-        Arrays.setAll(half, axis -> Math.min(half(size, axis), voxels.length(axis) * 5 / 8));
-        Voxels box = new Voxels(2 * half[0] + 1, 2 * half[1] + 1, 2 * half[2] + 1);
-        deformation.render(shape, new Pose(axis -> half[axis] + 0.5, size::spread), box, random);
-        int[] best = new int[3];
-        double fewest = Double.POSITIVE_INFINITY;
-        for (int i = 0; i < PLACEMENTS && fewest > (body > 0 ? 0.1 : 0); i++) {
-            Pose at = positions.get();
-            int[] start = new int[3];
-            Arrays.setAll(
-                    start, axis -> Math.max(0, Math.min(voxels.length(axis) - 1, (int) at.centre(axis))) - half[axis]);
-            double conflicts = conflicts(box, start);
-            if (conflicts < fewest) {
-                fewest = conflicts;
-                best = start;
+    /**
+     * Paints a shape in place of a template's piece, at the first of several random positions where it fits, or the best.
+     *
+     * @param usual the mean and deviation of the positions of such pieces, as offsets from the {@link #reference}
+     */
+    void place(Shape shape, Piece old, Pose usual) {
+        double[] best = {};
+        double lowest = Double.POSITIVE_INFINITY;
+        for (int i = 0; i < PLACEMENTS && lowest > tolerance(old, i); i++) {
+            double[] centre = position(old, usual, 1 + Math.max(0, 3.0 * i / PLACEMENTS - 1.5));
+            double misfit = misfit(shape, centre, old);
+            if (misfit < lowest) {
+                lowest = misfit;
+                best = centre;
             }
         }
-        paint(box, best, body);
-    }
-
-    /** Half the side of a box that holds a shape, even if its longer side is rotated towards this axis. */
-    private static int half(Pose pose, int axis) {
-        double other = axis == 0 ? 0 : Math.min(pose.spread(3 - axis), 2 * pose.spread(axis));
-        return (int) (Blend.REACH * pose.spread(axis) + other / 2 + 1);
-    }
-
-    /** Estimates the fraction of a structure that lies on another one or outside the body. */
-    private double conflicts(Voxels box, int[] start) {
-        int conflicts = 0;
-        int total = 1;
-        for (int p = 0; p < box.labels.length; p += 1 + box.labels.length / 10_000) {
-            if (box.labels[p] > 0) {
-                int row = p / box.width;
-                total++;
-                conflicts +=
-                        voxels.at(start[0] + row / box.height, start[1] + row % box.height, start[2] + p % box.width)
-                                        == body
-                                ? 0
-                                : 1;
+        for (int p :
+                shape.paint(mask, best, index -> isFree(index, old) && (!old.isEnclosed || isInterior(index, old)))) {
+            mask.forNeighbours(p, taken::set);
+            if (old.equals(largest)) {
+                replacement.add(mask.coordinate(p, 0), mask.coordinate(p, 1), mask.coordinate(p, 2));
             }
         }
-        return (double) conflicts / total;
     }
 
-    /** Paints over the body and over class {@code free}. */
-    private void paint(Voxels box, int[] start, int free) {
-        work += box.labels.length;
-        for (int row = 0; row < box.depth * box.height; row++) {
-            int z = start[0] + row / box.height;
-            int y = start[1] + row % box.height;
-            for (int x = 0; x < box.width; x++) {
-                byte k = box.labels[row * box.width + x];
-                int p = voxels.index(z, y, start[2] + x);
-                if (k > 0
-                        && voxels.contains(z, y, start[2] + x)
-                        && (voxels.labels[p] == body || voxels.labels[p] == free)) {
-                    voxels.labels[p] = k;
-                }
+    /** A piece that reached its host's outline may do so again. */
+    private static double tolerance(Piece old, int attempt) {
+        return (old.isEnclosed ? 0 : 0.05) + 0.05 * attempt / PLACEMENTS;
+    }
+
+    private double[] position(Piece old, Pose usual, double widening) {
+        Pose host = reference(mask, hosts[old.host]);
+        double[] centre = new double[3];
+        for (int axis = 0; axis < 3; axis++) {
+            // Cells are spread evenly over the image, whereas lesions thin out towards the ends of their host.
+            double noise = widening
+                    * (old.host == 0 ? Math.sqrt(3) * (2 * random.nextDouble() - 1) : Statistics.normal(random));
+            centre[axis] = isSatellite(old)
+                    ? Pose.of(replacement).position(axis, 1.3 * noise)
+                    : host.position(axis, usual.position(axis, noise));
+            boolean isAtStart = old.cuts.get(2 * axis);
+            boolean isAtEnd = old.cuts.get(2 * axis + 1);
+            double inset = 0.8 * old.extent.spread(axis);
+            if (mask.length(axis) == 1 || (isAtStart && isAtEnd)) {
+                centre[axis] = mask.length(axis) / 2.0;
+            } else if (isAtStart || isAtEnd) {
+                centre[axis] = isAtStart ? inset : mask.length(axis) - inset;
             }
         }
+        return centre;
+    }
+
+    private boolean isSatellite(Piece old) {
+        Pose main = Pose.of(largest.extent);
+        return replacement.count() > 0
+                && old.volume() < SATELLITE_SHARE * largest.volume()
+                && old.host > 0
+                && IntStream.range(0, 3)
+                        .allMatch(axis -> Math.abs(main.offset(axis, old.extent.centre(axis))) < SATELLITE_REACH);
+    }
+
+    /** The share of the probes that are not free, plus a penalty if an attached piece is not on its host's outline. */
+    private double misfit(Shape shape, double[] centre, Piece old) {
+        int blocked = 0;
+        int free = 0;
+        int inHost = 0;
+        for (double[] probe : shape.probes()) {
+            int p = mask.indexAt(centre[0] + probe[0], centre[1] + probe[1], centre[2] + probe[2]);
+            if (p >= 0 && isFree(p, old)) {
+                free++;
+                inHost += mask.labels[p] == old.host ? 1 : 0;
+            } else {
+                blocked += p < 0 && !old.cuts.isEmpty() ? 0 : 1;
+            }
+        }
+        boolean isDetached = old.host != old.ground && (inHost < 0.1 * free || inHost > 0.6 * free);
+        return free == 0 ? 2 : (double) blocked / (blocked + free) + (isDetached ? 0.5 : 0);
+    }
+
+    private boolean isFree(int p, Piece old) {
+        return !taken.get(p) && (mask.labels[p] == old.host || mask.labels[p] == old.ground);
+    }
+
+    private boolean isInterior(int p, Piece old) {
+        for (int face = 0; face < 6; face++) {
+            int next = mask.beyond(p, face);
+            if (next >= 0 && mask.labels[next] != old.ground && old.volume(mask.labels[next]) == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A lesion or vessel without a position. */
+    interface Shape {
+
+        /** At most {@link #MAX_PROBES} points in it, as offsets from its centre in voxels. */
+        List<double[]> probes();
+
+        /** Paints it on free voxels, and returns their indices. */
+        int[] paint(Voxels mask, double[] centre, IntPredicate isFree);
     }
 }

@@ -1,105 +1,245 @@
 package org.asyndgan.generator.algorithm.mask;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
-import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.mask.Extent;
 
-/** The real structures that have the same outermost class. Immutable. */
+/** The lesions and vessels of the real cases, from which new ones are built. Thread-safe once all are added. */
 final class Donors {
 
-    private static final int MAX_CANDIDATES = 400;
-    private static final int SKETCH_SIDE = 16;
-    private static final int MAX_COMPARED = 48;
+    /** Larger lesions are blended from more cases, because they are easier to recognise. */
+    private static final int LARGE_VOXELS = 200;
 
-    /** Structures are organs if turning them by 180° increases their difference from their neighbours this much. */
-    private static final double ORIENTED = 1.3;
+    private static final int BLENDED_LARGE = 12;
+    private static final int BLENDED_SMALL = 4;
+    private static final int CANDIDATES = 96;
+    private static final int MAX_PER_CASE_AND_CLASS = 16;
 
-    private final List<Structure> all;
-    private final boolean areOrgans;
+    /** The heap of all donors; each class has an equal part, and at least {@link #BLENDED_LARGE} cases. */
+    private static final long MAX_BYTES = 96 << 20;
 
-    Donors(List<Structure> structures, boolean areBodies) {
-        this.all = List.copyOf(structures);
-        this.areOrgans = areBodies || haveOrientation();
+    private static final int BYTES_PER_BRANCH = 400;
+
+    /** The deviation of the logarithm of a lesion's volume from that of the template's. */
+    private static final double SIZE_JITTER = 0.15;
+
+    /** From this many minor pieces on, as with cells, their number is varied too. */
+    private static final int CROWD = 8;
+
+    /** In a crowd on the background, a piece with more {@linkplain Piece#lobes lobes} is a clump of cells. */
+    private static final double CLUMP = 1.8;
+
+    private static final int MAX_CLUMP = 200;
+
+    private final Anatomy anatomy;
+    private final double[] spacing;
+    private final List<Pool> pools;
+
+    Donors(Anatomy anatomy, double[] spacing) {
+        this.anatomy = anatomy;
+        this.spacing = spacing;
+        this.pools = Stream.generate(Pool::new).limit(anatomy.classes).toList();
     }
 
-    private boolean haveOrientation() {
-        Map<Integer, Structure> largest = new TreeMap<>();
-        all.forEach(one -> largest.merge(one.source.index(), one, (a, b) -> a.volume >= b.volume ? a : b));
-        List<byte[]> sketches = EvenlySpaced.of(List.copyOf(largest.values()), MAX_COMPARED).stream()
-                .map(Donors::sketch)
-                .toList();
-        long[] differences = new long[2];
-        for (byte[] one : sketches) {
-            Arrays.setAll(
-                    differences,
-                    turned -> differences[turned]
-                            + sketches.stream()
-                                    .filter(other -> other != one)
-                                    .mapToInt(other -> difference(one, other, turned == 1))
-                                    .sorted()
-                                    .limit(1 + sketches.size() / 4)
-                                    .sum());
-        }
-        return differences[1] > ORIENTED * differences[0];
-    }
-
-    private static byte[] sketch(Structure structure) {
-        return structure.aligned(SKETCH_SIDE, false).labels;
-    }
-
-    private static int difference(byte[] one, byte[] other, boolean isTurned) {
-        int count = 0;
-        for (int p = 0; p < one.length; p++) {
-            count += one[p] == other[isTurned ? one.length - 1 - p : p] ? 0 : 1;
-        }
-        return count;
-    }
-
-    /** Whether they have a common form and orientation, unlike lesions and cells. */
-    boolean areOrgans() {
-        return areOrgans;
-    }
-
-    /** Samples up to {@code count} structures of other cases: those that match the slot, then the next best. */
-    List<Structure> sample(int count, Slot slot, SplittableRandom random) {
-        Map<Structure, Double> rated = new LinkedHashMap<>();
-        int[] order = all.size() > MAX_CANDIDATES ? new int[0] : new Seed(random.nextLong()).permutation(all.size());
-        int matches = 0;
-        for (int i = 0; i < Math.min(MAX_CANDIDATES, all.size()) && matches < count; i++) {
-            Structure next = all.get(order.length > 0 ? order[i] : random.nextInt(all.size()));
-            if (next.source.index() != slot.old().source.index() && !rated.containsKey(next)) {
-                rated.put(next, slot.mismatch(next));
-                matches += rated.get(next) == 0 ? 1 : 0;
+    /** Adds the pieces of a case, largest first, which were cut from this mask. */
+    void add(int index, Voxels organs, List<Piece> pieces) {
+        Extent[] hosts = pieces.isEmpty() ? new Extent[0] : organs.extents(anatomy.classes);
+        long budget = MAX_BYTES
+                / Math.max(
+                        1,
+                        IntStream.range(0, anatomy.classes)
+                                .filter(anatomy::isLoose)
+                                .count());
+        for (int k = 1; k < anatomy.classes; k++) {
+            Pool pool = pools.get(k);
+            int label = k;
+            List<Piece> own =
+                    pieces.stream().filter(piece -> piece.volume(label) > 0).toList();
+            boolean hasRoom = pool.bytes < budget || pool.cases < BLENDED_LARGE;
+            pool.cases += own.isEmpty() ? 0 : 1;
+            for (Piece piece : spanning(own)) {
+                Pose host = Canvas.reference(organs, hosts[piece.host]);
+                pool.positions
+                        .computeIfAbsent(piece.host, unused -> new ArrayList<>())
+                        .add(IntStream.range(0, 3)
+                                .mapToDouble(axis -> host.offset(axis, piece.extent.centre(axis)))
+                                .toArray());
+                if (hasRoom) {
+                    store(pool, index, piece);
+                }
             }
         }
-        double limit = 1 + rated.values().stream().min(Double::compare).orElse(0.0);
-        return rated.entrySet().stream()
-                .filter(entry -> entry.getValue() < limit)
-                .sorted(Map.Entry.comparingByValue())
+    }
+
+    /** The largest piece, and others of all sizes. */
+    private static List<Piece> spanning(List<Piece> pieces) {
+        return Stream.concat(pieces.stream().limit(1), EvenlySpaced.of(pieces, MAX_PER_CASE_AND_CLASS).stream())
+                .distinct()
+                .toList();
+    }
+
+    private void store(Pool pool, int index, Piece piece) {
+        if (anatomy.isVessel(piece.classes().get(0))) {
+            List<Branch> points = Branch.trace(index, piece, spacing);
+            pool.roots.add(points.get(0));
+            pool.branches.addAll(points.subList(1, points.size()));
+            pool.branches.sort(Comparator.comparingDouble(branch -> branch.volume));
+            pool.bytes += (long) BYTES_PER_BRANCH * points.size();
+        } else {
+            var donor = new Blend.Donor(index, piece, anatomy.inwards(piece.classes()));
+            pool.lesions.add(donor);
+            pool.bytes += donor.bytes();
+        }
+    }
+
+    /** Places a new piece for each of a template's, which are sorted largest first. Classes of a single case are left out. */
+    void replace(int template, List<Piece> pieces, Voxels mask, SplittableRandom random) {
+        if (pieces.isEmpty()) {
+            return;
+        }
+        Canvas canvas = new Canvas(mask, anatomy.classes, pieces.get(0), random);
+        Map<List<Integer>, Pose> usual = new HashMap<>();
+        for (Piece old : varied(pieces, random)) {
+            List<Integer> classes = anatomy.inwards(old.classes()).stream()
+                    .filter(k -> pools.get(k).cases > 1)
+                    .toList();
+            if (!classes.isEmpty()) {
+                Pool pool = pools.get(classes.get(0));
+                boolean isClump =
+                        pieces.size() >= CROWD && old.host == 0 && old.classes().size() == 1 && old.lobes() > CLUMP;
+                Canvas.Shape shape = anatomy.isVessel(classes.get(0))
+                        ? graft(template, old, pool, random)
+                        : isClump ? cluster(template, old, classes, random) : blend(template, old, 1, classes, random);
+                canvas.place(
+                        shape,
+                        old,
+                        usual.computeIfAbsent(List.of(classes.get(0), old.host), key -> pool.usualPosition(old.host)));
+            }
+        }
+    }
+
+    /** Repeats or drops some pieces of each crowd. */
+    private static List<Piece> varied(List<Piece> pieces, SplittableRandom random) {
+        double total = pieces.stream().mapToLong(Piece::volume).sum();
+        Map<List<Integer>, Long> counts =
+                pieces.stream().collect(Collectors.groupingBy(Piece::classes, Collectors.counting()));
+        double change = 0.4 * random.nextDouble() - 0.2;
+        List<Piece> varied = new ArrayList<>();
+        for (Piece piece : pieces) {
+            boolean isChanged = counts.get(piece.classes()) >= CROWD
+                    && piece.volume() < 0.2 * total
+                    && random.nextDouble() < Math.abs(change);
+            varied.addAll(Collections.nCopies(!isChanged ? 1 : change < 0 ? 0 : 2, piece));
+        }
+        return varied;
+    }
+
+    private Graft graft(int template, Piece old, Pool pool, SplittableRandom random) {
+        Branch root = ranked(
+                        pool.roots,
+                        one -> Statistics.logRatio(one.volume, old.volume()) + (one.index == template ? 1 : 0),
+                        random)
+                .get(0);
+        return new Graft(root, pool.branches, spacing, random);
+    }
+
+    private Cluster cluster(int template, Piece old, List<Integer> classes, SplittableRandom random) {
+        int count = (int) Math.min(MAX_CLUMP, Math.round(old.lobes()));
+        List<Canvas.Shape> cells = Stream.<Canvas.Shape>generate(() -> blend(template, old, count, classes, random))
                 .limit(count)
+                .toList();
+        return new Cluster(cells, Math.sqrt(old.volume() / (Math.PI * count * old.extent.length(0))), random);
+    }
+
+    /** Blends one of the equal parts that replace a piece. */
+    private Blend blend(int template, Piece old, int parts, List<Integer> classes, SplittableRandom random) {
+        double volume = (double) old.volume() / parts;
+        ToDoubleFunction<Blend.Donor> mismatch = donor -> Statistics.logRatio(donor.volume, volume)
+                + 2 * Statistics.logRatio(donor.lobes, old.lobes() / parts)
+                + (donor.isCut ? 1 : 0)
+                + (donor.index == template ? 100 : 0);
+        Map<Integer, Blend.Donor> byCase = new LinkedHashMap<>();
+        // The innermost classes choose first, because their donors usually have the outer ones too.
+        for (int i = classes.size() - 1; i >= 0; i--) {
+            int k = classes.get(i);
+            int count = volume < LARGE_VOXELS ? BLENDED_SMALL : BLENDED_LARGE;
+            List<Blend.Donor> ranked = ranked(pools.get(k).lesions, mismatch, random);
+            for (Blend.Donor donor : ranked) {
+                long found = byCase.values().stream().filter(one -> one.has(k)).count();
+                // Lesions of a very different size, and the template's own, are a last resort.
+                if (found >= count
+                        || (found >= 2 && mismatch.applyAsDouble(donor) > mismatch.applyAsDouble(ranked.get(0)) + 3)) {
+                    break;
+                }
+                byCase.putIfAbsent(donor.index, donor);
+            }
+        }
+        List<Blend.Donor> chosen = List.copyOf(byCase.values());
+        // The long outline of a cell comes from its form, not from a rough border.
+        boolean isRough =
+                parts == 1 && volume >= LARGE_VOXELS && (old.host > 0 || anatomy.isVolume || classes.size() > 1);
+        double factor = StrictMath.exp(SIZE_JITTER * Statistics.normal(random));
+        List<Blend.Part> wanted = new ArrayList<>();
+        for (int k : classes) {
+            double own = classes.size() == 1 ? 1 : StrictMath.exp(SIZE_JITTER * Statistics.normal(random));
+            if (wanted.isEmpty()
+                    || chosen.stream().filter(donor -> donor.has(k)).count() > 1) {
+                double outline = isRough
+                        ? Math.sqrt(factor) * old.outline(classes.subList(classes.indexOf(k), classes.size()))
+                        : 0;
+                wanted.add(new Blend.Part(
+                        k, (int) Math.max(1, Math.round(factor * own * old.volume(k) / parts)), outline));
+            }
+        }
+        return new Blend(chosen, wanted, anatomy.isVolume, random);
+    }
+
+    /** Sorts a random part of a pool by mismatch, with noise, so that similar donors take turns. */
+    private static <T> List<T> ranked(List<T> pool, ToDoubleFunction<T> mismatch, SplittableRandom random) {
+        int stride = 1 + pool.size() / CANDIDATES;
+        List<Map.Entry<T, Double>> rated = new ArrayList<>();
+        for (int first = 0; first < pool.size(); first += stride) {
+            T one = pool.get(first + random.nextInt(Math.min(stride, pool.size() - first)));
+            rated.add(Map.entry(one, mismatch.applyAsDouble(one) + 0.5 * random.nextDouble()));
+        }
+        return rated.stream()
+                .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** The structures that resemble the first most, with it last: hearts in different directions have no useful mean. */
-    static List<Structure> mostAlike(List<Structure> structures, int count) {
-        byte[] first = sketch(structures.get(0));
-        int[] differences = structures.stream()
-                .mapToInt(one -> difference(first, sketch(one), false))
-                .toArray();
-        return IntStream.range(0, differences.length)
-                .boxed()
-                .sorted(Comparator.comparingInt(i -> differences[i]))
-                .limit(count)
-                .sorted(Comparator.reverseOrder())
-                .map(structures::get)
-                .toList();
+    /** The pieces that contain one class. */
+    private static final class Pool {
+        private final List<Blend.Donor> lesions = new ArrayList<>();
+        private final List<Branch> roots = new ArrayList<>();
+        private final List<Branch> branches = new ArrayList<>();
+
+        /** The offsets of the pieces from each host. */
+        private final Map<Integer, List<double[]>> positions = new TreeMap<>();
+
+        private int cases;
+        private long bytes;
+
+        /** Anywhere in a host in which too few pieces are known. */
+        Pose usualPosition(int host) {
+            List<double[]> known = positions.getOrDefault(host, List.of());
+            return known.size() < BLENDED_SMALL
+                    ? new Pose(axis -> 0, axis -> 1)
+                    : new Pose(
+                            axis -> Statistics.mean(known, at -> at[axis]),
+                            axis -> 0.02 + Statistics.deviation(known, at -> at[axis]));
+        }
     }
 }

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
+import org.asyndgan.protocol.RunSettings;
 
 /**
  * A {@link MaskModel} for padded masks, which gives each new mask a {@link FieldOfView} like that of its template.
@@ -29,18 +28,14 @@ public final class FramedMaskModel {
     private final MaskModel model;
 
     /** Learns from the real masks; the arguments are those of {@link MaskModel}. */
-    public FramedMaskModel(List<CaseMask> cases, double sliceDistance, boolean hasBody, Seed seed) {
+    public FramedMaskModel(List<CaseMask> cases, RunSettings run, Seed seed) {
         this.views = cases.stream().map(CaseMask::fieldOfView).toList();
-        this.model = new MaskModel(
-                new LazyList<>(cases.size(), i -> hasBody ? BodyMask.continued(cases.get(i)) : cases.get(i)),
-                sliceDistance,
-                hasBody,
-                seed);
+        this.model = new MaskModel(cases, run, seed);
     }
 
     /** Samples as {@link MaskModel#sample} does. The result is background outside its field of view. */
     public CaseMask sample(int template, long number) {
-        return model.sample(template, number).within(averaged.computeIfAbsent(views.get(template), this::like));
+        return model.sample(template, number, averaged.computeIfAbsent(views.get(template), this::like));
     }
 
     private FieldOfView like(FieldOfView template) {

@@ -1,97 +1,79 @@
 package org.asyndgan.generator.algorithm.mask;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.PackedLabels;
-import org.asyndgan.imaging.mask.Extent;
-import org.asyndgan.imaging.mask.MaskComparison;
-import org.asyndgan.imaging.mask.Topology;
+import org.asyndgan.imaging.image.FieldOfView;
+import org.asyndgan.protocol.RunSettings;
 
 /**
  * Samples new masks from many real ones, so that a synthetic data set contains no patient's mask.
  *
- * <p>A real case serves as the template, but none of its shapes or positions is kept: it determines the classes, rough
- * sizes and number of the {@linkplain Structure structures}. The body and each main structure are a {@link Blend} of
- * similar ones from other cases. A thin or minor structure, or one of a crowd, comes from a single donor. All are
- * {@linkplain Deformation deformed}, and a mask with an unusual {@link Topology} is sampled again.
+ * <p>{@link Anatomy} sorts the classes. The body and the organs come from a deformed {@link Atlas} of a group of similar
+ * cases. Lesions and vessels are then placed one by one in their host: a lesion is a {@link Blend} of several cases' lesions,
+ * and a vessel is a {@link Graft} of several cases' branches. A real case serves as the template. It determines the group,
+ * which organs there are, and the number, classes and rough sizes of the lesions, but none of its shapes or positions.
  *
  * <p>This is not a privacy guarantee; {@code privacy audit} measures it. Thread-safe.
  */
 public final class MaskModel {
 
-    private static final int BLENDED = 16;
+    /** The number of cases to learn from, before those with rare classes. Large volumes lower it towards {@link #MAX_MEMBERS}. */
+    private static final int MAX_CASES = 240;
+
+    private static final long MAX_VOXELS = 1L << 33;
+    private static final int MAX_MEMBERS = 40;
+
+    /** The number of sets of weights that are tried for poses within the real range. */
+    private static final int POSES = 8;
+
     private static final int ATTEMPTS = 6;
-    private static final double BODY_DEFORMATION = 0.04;
-    private static final double BLEND_DEFORMATION = 0.08;
-    private static final double SINGLE_DEFORMATION = 0.1;
-
-    /** The standard deviation of a structure's rotation within the slices, in radians. */
-    private static final double ROTATION = 0.35;
-
-    /** A blend of fewer donors is deformed as strongly as a single one. */
-    private static final int MIN_BLENDED = 4;
 
     /** A depth that this many cases share identifies none of them. */
     private static final int COMMON_DEPTH = 8;
 
     private static final double MAX_DEPTH_RATIO = 1.5;
 
-    /** The donors take at most about twice this heap. Cases are read in random order. */
-    private static final long MAX_BYTES = 64 << 20;
-
-    /** Once this many voxels are read, only cases with a class that still lacks donors are taken apart. */
-    private static final long MAX_VOXELS = 1L << 31;
-
-    /** A missing class counts like all three defects in every slice. */
-    private static final double MISSING_CLASS = 3;
-
-    private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
-    private static final int SURVEYED_CASES = 200;
-    private static final int CHECKED_SLICES = 16;
-
     private final List<CaseMask> cases;
-    private final double sliceDistance;
-    private final int side;
-    private final int classes;
     private final int[] depths;
-    private final boolean isVolume;
     private final Set<Integer> hashes = new HashSet<>();
     private final Seed secret;
-    private final Nesting nesting;
-    private final Topology topology;
-    private final List<MaskComparison.Summary> normal;
-    private final Map<Integer, Donors> donors = new TreeMap<>();
-    private final DistanceMaps maps = new DistanceMaps();
+    private final Anatomy anatomy;
+    private final double[] spacing;
+    private final Donors donors;
+    private final List<Group> groups = new ArrayList<>();
 
     /**
-     * Learns from the real masks.
+     * Learns from the real masks, and finds out which classes are organs.
      *
-     * @param cases one or more, with square slices of equal size and class count; the list may read from disk
+     * @param cases one or more, of equal pixel size and class count; the list may read from disk
      * @param sliceDistance in pixels; ignored for pictures
-     * @param hasBody whether class 1 is the body mask; otherwise a class that encloses the others acts as one
+     * @param hasBody whether class 1 is the body mask
      */
     public MaskModel(List<CaseMask> cases, double sliceDistance, boolean hasBody, Seed seed) {
-        LabelMap first = cases.get(0).slice(0);
+        this(cases, sliceDistance, hasBody, Optional.empty(), seed);
+    }
+
+    /** Learns from real masks at a run's scale, with the organs that its setting {@code generator.organs} names, if any. */
+    public MaskModel(List<CaseMask> cases, RunSettings run, Seed seed) {
+        this(cases, run.sliceDistance(), run.image().body(), Anatomy.givenOrgans(run), seed);
+    }
+
+    private MaskModel(
+            List<CaseMask> cases, double sliceDistance, boolean hasBody, Optional<Set<Integer>> organs, Seed seed) {
         this.cases = cases;
-        this.sliceDistance = sliceDistance;
-        this.side = first.width();
-        this.classes = first.classes();
         this.depths = new int[cases.size()];
         Seed key = seed;
         for (int i = 0; i < depths.length; i++) {
@@ -102,95 +84,146 @@ public final class MaskModel {
             key = key.at(mask.packed().hashCode());
         }
         this.secret = key;
-        this.isVolume = IntStream.of(depths).anyMatch(depth -> depth > 1);
-        int[] order = secret.permutation(cases.size());
-        Stream<LabelMap> slices = IntStream.of(order)
-                .limit(SURVEYED_CASES)
-                .mapToObj(cases::get)
-                .flatMap(mask -> EvenlySpaced.of(mask.packed(), 5).stream())
-                .map(PackedLabels::unpack);
-        this.nesting = new Nesting(slices, classes, hasBody);
-        this.topology = Topology.of(cases);
-        this.normal = IntStream.range(0, classes)
-                .mapToObj(k -> topology.summary(k, 1, topology))
+        List<Integer> order =
+                IntStream.of(secret.permutation(cases.size())).boxed().toList();
+        this.anatomy = new Anatomy(masks(order), hasBody, organs);
+        this.spacing = new double[] {anatomy.isVolume && sliceDistance > 0 ? sliceDistance : 1, 1, 1};
+        this.donors = new Donors(anatomy, spacing);
+        double voxels = IntStream.of(depths).average().orElseThrow()
+                * cases.get(0).slice(0).size();
+        learn(covering(order, (int) Math.max(MAX_MEMBERS, Math.min(MAX_CASES, MAX_VOXELS / voxels))));
+    }
+
+    private List<CaseMask> masks(List<Integer> indices) {
+        return new LazyList<>(indices.size(), i -> cases.get(indices.get(i)));
+    }
+
+    private List<Integer> covering(List<Integer> indices, int count) {
+        return CaseChoice.covering(masks(indices), count).stream()
+                .map(indices::get)
                 .toList();
-        collect(order).forEach((k, group) -> donors.put(k, new Donors(group, k == nesting.body())));
     }
 
-    /** Each class may always use its own part of the heap, so that large or frequent structures do not crowd it out. */
-    private Map<Integer, List<Structure>> collect(int[] order) {
-        Map<Integer, List<Structure>> collected = new TreeMap<>();
-        long[] bytes = new long[classes];
-        int[] seen = new int[classes];
-        long voxels = 0;
-        for (int index : order) {
-            CaseMask mask = cases.get(index);
-            int[] scarce = IntStream.range(1, classes)
-                    .filter(k -> seen[k] < 4 * BLENDED && mask.contains(k))
-                    .toArray();
-            if (voxels > MAX_VOXELS && scarce.length == 0) {
-                continue;
-            }
-            IntStream.of(scarce).forEach(k -> seen[k]++);
-            voxels += (long) mask.depth() * side * side;
-            Parts parts = Parts.of(mask, index, nesting.body(), isVolume);
-            byClass(Stream.concat(parts.body().stream(), parts.structures().stream()))
-                    .forEach((k, group) -> {
-                        int step = 1 + (group.size() - 1) / MAX_DONORS_PER_CASE_AND_CLASS;
-                        for (int i = 0; i < group.size(); i += step) {
-                            if (bytes[k] < MAX_BYTES / (classes - 1)
-                                    || Arrays.stream(bytes).sum() < MAX_BYTES) {
-                                bytes[k] += group.get(i).bytes();
-                                collected
-                                        .computeIfAbsent(k, unused -> new ArrayList<>())
-                                        .add(group.get(i));
-                            }
-                        }
-                    });
+    private void learn(List<Integer> indices) {
+        List<Integer> withOrgans = new ArrayList<>();
+        List<byte[]> sketches = new ArrayList<>();
+        for (int index : indices) {
+            Voxels mask = Voxels.of(cases.get(index));
+            donors.add(index, mask, anatomy.cutPieces(mask));
+            sketch(mask).ifPresent(sketch -> {
+                withOrgans.add(index);
+                sketches.add(sketch);
+            });
         }
-        return collected;
+        CaseChoice.groups(sketches).forEach((medoid, group) -> {
+            List<Integer> typical = CaseChoice.typical(group, sketches.get(medoid), sketches).stream()
+                    .map(withOrgans::get)
+                    .toList();
+            groups.add(new Group(sketches.get(medoid), atlases(covering(typical, MAX_MEMBERS))));
+        });
     }
 
-    private Map<Integer, List<Structure>> byClass(Stream<Structure> structures) {
-        return structures.collect(
-                Collectors.groupingBy(one -> nesting.inwards(one.classes).get(0), TreeMap::new, Collectors.toList()));
+    /** A mask without lesions, aligned by its organs or else by its body; empty if it has neither. */
+    private Optional<byte[]> sketch(Voxels mask) {
+        return Stream.<IntPredicate>of(anatomy::isOrgan, k -> k > 0)
+                .map(mask::extent)
+                .filter(extent -> extent.count() > 0)
+                .findFirst()
+                .map(extent -> mask.sketch(Pose.of(extent), anatomy.isVolume).labels);
+    }
+
+    /** The body has an atlas of its own, so that small organs get a fine grid and the field of view does not move them. */
+    private List<Atlas> atlases(List<Integer> members) {
+        List<Atlas.Member> bodies = new ArrayList<>();
+        List<Atlas.Member> organs = new ArrayList<>();
+        for (int index : members) {
+            CaseMask real = cases.get(index);
+            Voxels mask = Voxels.of(real);
+            if (anatomy.body > 0 && real.contains(anatomy.body)) {
+                Atlas.Member.of(index, mask, k -> k > 0 ? anatomy.body : 0, spacing, Atlas.Detail.BODY)
+                        .ifPresent(bodies::add);
+            }
+            anatomy.cutPieces(mask);
+            Atlas.Member.of(index, mask, k -> anatomy.isOrgan(k) ? k : 0, spacing, Atlas.Detail.ORGANS)
+                    .ifPresent(organs::add);
+        }
+        List<Atlas> atlases = new ArrayList<>();
+        if (bodies.size() > 1) {
+            atlases.add(new Atlas(bodies, spacing, Atlas.Detail.BODY));
+        }
+        if (organs.size() > 1) {
+            atlases.add(new Atlas(organs, spacing, Atlas.Detail.ORGANS));
+        }
+        return atlases;
     }
 
     /**
      * Samples new mask number {@code number} on the template with this index. Equal arguments give equal masks.
-     * A class that no other case has is left out.
+     * It has the template's field of view, and a similar depth. A class that no other case has is left out.
      */
     public CaseMask sample(int template, long number) {
+        return sample(template, number, cases.get(template).fieldOfView());
+    }
+
+    /** Samples a mask with another field of view. Positions and sizes follow it as they do in the real cases. */
+    CaseMask sample(int template, long number, FieldOfView view) {
         SplittableRandom random = secret.at(number).at(template).random();
-        Parts parts = Parts.of(cases.get(template), template, nesting.body(), isVolume);
-        Canvas body = new Canvas(new Voxels(depth(template, random), side, side), 0, new Extent());
-        CaseMask best = body.voxels.pack(classes);
-        replace(parts.body(), body, random);
-        Extent outline = body.voxels.foreground();
-        double fewest = Double.POSITIVE_INFINITY;
-        for (int i = 0; i < ATTEMPTS && fewest > 0; i++) {
-            Canvas canvas = new Canvas(body.voxels, nesting.body(), outline);
-            BitSet expected = replace(parts.structures(), canvas, random);
-            CaseMask mask = canvas.voxels.pack(classes);
-            double faults = faults(mask, expected);
-            if (faults < fewest && !isReal(mask)) {
-                fewest = faults;
-                best = mask;
+        CaseMask real = cases.get(template);
+        Voxels old = Voxels.of(real);
+        List<Piece> pieces = anatomy.cutPieces(old);
+        BitSet wanted = IntStream.range(1, anatomy.classes)
+                .filter(k -> !anatomy.isLoose(k) && real.contains(k))
+                .collect(BitSet::new, BitSet::set, BitSet::or);
+        List<Atlas> atlases = sketch(old)
+                .flatMap(sketch -> nearestGroup(sketch, wanted))
+                .map(group -> group.atlases)
+                .orElse(List.of());
+        int depth = depth(template, random);
+        CaseMask framed = new CaseMask(real.packed(), view);
+        for (int i = 0; i < ATTEMPTS; i++) {
+            Voxels mask = new Voxels(depth, view.height(), view.width());
+            paintOrgans(mask, atlases, wanted, random);
+            donors.replace(template, pieces, mask, random);
+            CaseMask packed = mask.packLike(framed);
+            if (!isReal(packed)) {
+                return packed;
             }
         }
-        return best;
+        return new Voxels(depth, view.height(), view.width()).packLike(framed);
+    }
+
+    /** The most similar of the groups that have the most of the wanted classes. */
+    private Optional<Group> nearestGroup(byte[] sketch, BitSet wanted) {
+        return groups.stream()
+                .min(Comparator.comparingDouble(group -> CaseChoice.distance(sketch, group.medoid)
+                        + wanted.stream()
+                                .filter(k -> group.atlases.stream().noneMatch(atlas -> atlas.has(k)))
+                                .count()));
+    }
+
+    private void paintOrgans(Voxels mask, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
+        Seed signs = Stream.generate(() -> new Seed(random.nextLong()))
+                .limit(POSES)
+                .min(Comparator.comparingLong(seed -> atlases.stream()
+                        .mapToLong(atlas -> atlas.outliers(seed))
+                        .sum()))
+                .orElseThrow();
+        IntUnaryOperator becomes = k ->
+                wanted.get(k) ? k : k != anatomy.body && wanted.get(anatomy.enclosing(k)) ? anatomy.enclosing(k) : 0;
+        atlases.forEach(atlas -> atlas.paint(mask, becomes, signs, random));
     }
 
     /** Whether a real case has this mask. A body that fills the image and has no labels shows as little as an empty one. */
     private boolean isReal(CaseMask mask) {
         return hashes.contains(mask.packed().hashCode())
-                && IntStream.range(0, classes).anyMatch(k -> k != nesting.body() && mask.contains(k));
+                && IntStream.range(0, anatomy.classes).anyMatch(k -> k != anatomy.body && mask.contains(k));
     }
 
     /** The depth of a case of similar depth; varied unless many cases share it. */
     private int depth(int template, SplittableRandom random) {
         int[] similar = IntStream.of(depths)
-                .filter(depth -> Slot.ratio(depth, depths[template]) <= MAX_DEPTH_RATIO)
+                .filter(depth ->
+                        Math.max(depth, depths[template]) <= MAX_DEPTH_RATIO * Math.min(depth, depths[template]))
                 .toArray();
         int depth = similar[random.nextInt(similar.length)];
         boolean isCommon = IntStream.of(similar).filter(other -> other == depth).count() >= COMMON_DEPTH;
@@ -198,85 +231,14 @@ public final class MaskModel {
         return isCommon ? depth : Math.min(varied, IntStream.of(depths).max().orElseThrow());
     }
 
-    /** Adds a replacement for each structure, and returns the classes that the mask should now have. */
-    private BitSet replace(List<Structure> structures, Canvas canvas, SplittableRandom random) {
-        List<Slot> slots = new ArrayList<>();
-        byClass(structures.stream())
-                .forEach((k, group) -> slots.addAll(Slot.of(k, group, k == nesting.body(), random)));
-        slots.sort(Comparator.comparingDouble(slot -> -slot.old().volume));
-        BitSet expected = new BitSet();
-        for (Slot slot : slots) {
-            if (donors.containsKey(slot.outerClass()) && !canvas.isExhausted()) {
-                fill(slot, canvas, random);
-                expected.or(slot.old().classes);
-            }
-        }
-        return expected;
-    }
+    /** The atlases of similar cases, the body's first, and the sketch of the most typical case. */
+    private static final class Group {
+        private final byte[] medoid;
+        private final List<Atlas> atlases;
 
-    private void fill(Slot slot, Canvas canvas, SplittableRandom random) {
-        Donors pool = donors.get(slot.outerClass());
-        boolean isBlended =
-                slot.isBlended() && canvas.reserve(slot.old().classes.cardinality());
-        List<Structure> similar = pool.sample(isBlended ? 2 * BLENDED : BLENDED, slot, random);
-        if (similar.isEmpty()) {
-            return;
+        Group(byte[] medoid, List<Atlas> atlases) {
+            this.medoid = medoid;
+            this.atlases = atlases;
         }
-        if (isBlended) {
-            blend(slot, similar, pool.areOrgans(), canvas, random);
-        } else {
-            Structure donor = similar.get(0);
-            Supplier<Pose> positions = () ->
-                    canvas.poseOf(similar.get(random.nextInt(similar.size()))).shifted(random);
-            var deformation = new Deformation(SINGLE_DEFORMATION, ROTATION, sliceDistance);
-            canvas.place(donor::classAt, canvas.poseOf(donor), positions, deformation, random);
-        }
-    }
-
-    private void blend(Slot slot, List<Structure> similar, boolean isOrgan, Canvas canvas, SplittableRandom random) {
-        int count = Math.min(BLENDED, similar.size());
-        List<Structure> blended = isOrgan ? Donors.mostAlike(similar, count) : similar.subList(0, count);
-        Blend shape = new Blend(blended, slot.old().classes, isOrgan, nesting, maps, random);
-        boolean isBody = slot.role() == Slot.Role.BODY;
-        double strength = isBody ? BODY_DEFORMATION : BLEND_DEFORMATION;
-        var deformation = new Deformation(
-                count < MIN_BLENDED ? SINGLE_DEFORMATION : strength, isBody ? 0 : ROTATION, sliceDistance);
-        Pose pose = Pose.sample(blended.stream().map(canvas::poseOf).toList(), random);
-        if (isOrgan) {
-            canvas.add(shape, pose, deformation, random);
-        } else {
-            // The mean position of lesions on both sides would be the midline.
-            boolean isLeft = similar.get(random.nextInt(similar.size())).isLeft();
-            List<Pose> poses = similar.stream()
-                    .filter(one -> one.isLeft() == isLeft)
-                    .map(canvas::poseOf)
-                    .toList();
-            canvas.place(shape, pose, () -> Pose.sample(poses, random).shifted(random), deformation, random);
-        }
-    }
-
-    /** Counts the missing classes, and adds by how much each rare defect exceeds twice its real frequency. */
-    private double faults(CaseMask mask, BitSet expected) {
-        List<PackedLabels> labelled = mask.packed().stream()
-                .filter(slice -> expected.stream().anyMatch(slice::contains))
-                .toList();
-        if (labelled.isEmpty()) {
-            return MISSING_CLASS * expected.cardinality();
-        }
-        Topology found = new Topology(EvenlySpaced.of(labelled, CHECKED_SLICES));
-        double faults = 0;
-        for (int k : expected.stream().toArray()) {
-            MaskComparison.Summary real = normal.get(k);
-            MaskComparison.Summary own = found.summary(k, 1, topology);
-            faults += mask.contains(k) ? 0 : MISSING_CLASS;
-            faults += excess(own.split(), real.split())
-                    + excess(own.holes(), real.holes())
-                    + excess(own.unusualContact(), real.unusualContact());
-        }
-        return faults;
-    }
-
-    private static double excess(double found, double real) {
-        return real < Topology.RARE ? Math.max(0, found - 2 * real) : 0;
     }
 }

@@ -1,46 +1,29 @@
 package org.asyndgan.generator.algorithm.mask;
 
 import java.util.Arrays;
-import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
+import org.asyndgan.imaging.mask.Extent;
 
 /** The centroid of a structure and its standard deviation along each axis, in voxels. Immutable. */
 final class Pose {
 
     private final double[] centre = new double[3];
     private final double[] spread = new double[3];
+    private final double[] inverse = new double[3];
 
     Pose(IntToDoubleFunction centre, IntToDoubleFunction spread) {
         Arrays.setAll(this.centre, centre);
         Arrays.setAll(this.spread, spread);
+        Arrays.setAll(inverse, axis -> 1 / this.spread[axis]);
+    }
+
+    static Pose of(Extent extent) {
+        return new Pose(extent::centre, extent::spread);
     }
 
     /** The pose of a whole image. */
-    static Pose ofImage(int depth, int side) {
-        return new Pose(axis -> (axis == 0 ? depth : side) / 2.0, axis -> (axis == 0 ? depth : side) / Math.sqrt(12));
-    }
-
-    /**
-     * Samples a pose with the mean and covariance of the given ones. Spreads are mixed as logarithms. */
-    static Pose sample(List<Pose> poses, SplittableRandom random) {
-        int count = poses.size();
-        double[] weights = new double[count];
-        Arrays.setAll(weights, i -> Deformation.normal(random) / Math.sqrt(Math.max(1, count - 1)));
-        double rest = (1 - Arrays.stream(weights).reduce(0, Double::sum)) / count;
-        ToDoubleFunction<ToDoubleFunction<Pose>> mix = value -> IntStream.range(0, count)
-                .mapToDouble(i -> (weights[i] + rest) * value.applyAsDouble(poses.get(i)))
-                .reduce(0, Double::sum);
-        return new Pose(
-                axis -> mix.applyAsDouble(pose -> pose.centre[axis]),
-                axis -> Math.min(
-                        poses.stream()
-                                .mapToDouble(pose -> pose.spread[axis])
-                                .max()
-                                .orElseThrow(),
-                        StrictMath.exp(mix.applyAsDouble(pose -> StrictMath.log(pose.spread[axis])))));
+    static Pose ofFrame(Voxels mask) {
+        return new Pose(axis -> mask.length(axis) / 2.0, axis -> mask.length(axis) / Math.sqrt(12));
     }
 
     double centre(int axis) {
@@ -51,17 +34,28 @@ final class Pose {
         return spread[axis];
     }
 
-    /** The same relative position in another frame. What spans most of the slices is scaled with the frame. */
-    Pose moved(Pose from, Pose to) {
-        IntToDoubleFunction scale = axis -> to.spread[axis] / from.spread[axis];
-        return new Pose(
-                axis -> to.centre[axis] + (centre[axis] - from.centre[axis]) * scale.applyAsDouble(axis),
-                axis -> spread[axis]
-                        * (axis == 0 && spread[axis] > 0.6 * from.spread[axis] ? scale.applyAsDouble(axis) : 1));
+    /** The radius of gyration within the slices. */
+    double radius() {
+        return Math.sqrt(spread[1] * spread[1] + spread[2] * spread[2]);
     }
 
-    /** Moves it at random, by about a voxel plus a third of its spread. */
-    Pose shifted(SplittableRandom random) {
-        return new Pose(axis -> centre[axis] + (1 + spread[axis] / 3) * Deformation.normal(random), this::spread);
+    /** The product of the spreads, which is proportional to the volume. */
+    double size() {
+        return spread[0] * spread[1] * spread[2];
+    }
+
+    /** Converts a position to standard deviations from the centroid. */
+    double offset(int axis, double position) {
+        return (position - centre[axis]) * inverse[axis];
+    }
+
+    /** The inverse of {@link #offset}. */
+    double position(int axis, double offset) {
+        return centre[axis] + offset * spread[axis];
+    }
+
+    /** The position that has the same offset in another pose. */
+    double moved(int axis, double position, Pose to) {
+        return to.position(axis, offset(axis, position));
     }
 }

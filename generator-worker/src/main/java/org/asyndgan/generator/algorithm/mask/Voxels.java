@@ -1,8 +1,13 @@
 package org.asyndgan.generator.algorithm.mask;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.Extent;
 
@@ -18,40 +23,18 @@ final class Voxels {
         this.depth = depth;
         this.height = height;
         this.width = width;
-        this.labels = new byte[depth * height * width];
+        this.labels = new byte[Math.multiplyExact(depth, height * width)];
     }
 
-    /** Decodes a mask, at a lower resolution if it has more than about {@code max} voxels. */
-    static Voxels of(CaseMask mask, int max) {
-        int side = mask.slice(0).width();
-        Voxels voxels = limited(mask.depth(), side, side, max);
-        int[] source = IntStream.range(0, voxels.width)
-                .map(i -> nearest(i, voxels.width, side))
-                .toArray();
-        int p = 0;
+    /** Decodes a mask without its padding. */
+    static Voxels of(CaseMask mask) {
+        Frame frame = mask.frame();
+        Voxels voxels = new Voxels(mask.depth(), frame.height(), frame.width());
         for (int z = 0; z < voxels.depth; z++) {
-            LabelMap slice = mask.slice(nearest(z, voxels.depth, mask.depth()));
-            for (int y : source) {
-                for (int x : source) {
-                    voxels.labels[p++] = (byte) slice.at(y * side + x);
-                }
-            }
+            byte[] slice = frame.inside(mask.slice(z)).toArray();
+            System.arraycopy(slice, 0, voxels.labels, z * slice.length, slice.length);
         }
         return voxels;
-    }
-
-    /** An empty box of this shape, whose longest sides are shortened until it has at most {@code max} voxels. */
-    static Voxels limited(int depth, int height, int width, int max) {
-        int side = Math.max(depth, Math.max(height, width));
-        while ((long) Math.min(side, depth) * Math.min(side, height) * Math.min(side, width) > max) {
-            side--;
-        }
-        return new Voxels(Math.min(side, depth), Math.min(side, height), Math.min(side, width));
-    }
-
-    /** Which of {@code length} voxels lies in the middle of part {@code i} of {@code parts}. */
-    static int nearest(int i, int parts, int length) {
-        return (int) ((2L * i + 1) * length / (2L * parts));
     }
 
     int length(int axis) {
@@ -62,32 +45,94 @@ final class Voxels {
         return (z * height + y) * width + x;
     }
 
-    boolean contains(int z, int y, int x) {
-        return z >= 0 && z < depth && y >= 0 && y < height && x >= 0 && x < width;
+    /** The slice, row or column of an index. */
+    int coordinate(int index, int axis) {
+        return axis == 0 ? index / (height * width) : axis == 1 ? index / width % height : index % width;
     }
 
-    /** The class of a voxel; 0 outside the box. */
-    int at(int z, int y, int x) {
-        return contains(z, y, x) ? labels[index(z, y, x)] : 0;
+    /** The index of the voxel that contains a point, or -1 outside the box. */
+    int indexAt(double z, double y, double x) {
+        boolean isInside = z >= 0 && z < depth && y >= 0 && y < height && x >= 0 && x < width;
+        return isInside ? index((int) z, (int) y, (int) x) : -1;
     }
 
-    Extent foreground() {
-        Extent bounds = new Extent();
-        for (int row = 0; row < depth * height; row++) {
-            int z = row / height;
-            for (int x = 0; x < width; x++) {
-                if (labels[row * width + x] > 0) {
-                    bounds.add(z, row - z * height, x);
+    /** The class at a point; 0 outside the box. */
+    int at(double z, double y, double x) {
+        int index = indexAt(z, y, x);
+        return index < 0 ? 0 : labels[index];
+    }
+
+    /** Visits a voxel and those that share a face, an edge or a corner with it. */
+    void forNeighbours(int index, IntConsumer visitor) {
+        int z = coordinate(index, 0);
+        int y = coordinate(index, 1);
+        int x = coordinate(index, 2);
+        for (int slice = Math.max(0, z - 1); slice <= Math.min(depth - 1, z + 1); slice++) {
+            for (int row = Math.max(0, y - 1); row <= Math.min(height - 1, y + 1); row++) {
+                int last = index(slice, row, Math.min(width - 1, x + 1));
+                for (int p = index(slice, row, Math.max(0, x - 1)); p <= last; p++) {
+                    visitor.accept(p);
                 }
             }
         }
-        return bounds;
     }
 
-    CaseMask pack(int classes) {
-        return CaseMask.generate(
-                depth,
-                z -> LabelMap.adopt(
-                        height, width, classes, Arrays.copyOfRange(labels, index(z, 0, 0), index(z + 1, 0, 0))));
+    /** The voxel beyond face 0 … 5 (2a for the start of axis a, 2a + 1 for its end), or -1 outside the box. */
+    int beyond(int index, int face) {
+        int axis = face / 2;
+        int step = face % 2 == 0 ? -1 : 1;
+        int next = coordinate(index, axis) + step;
+        int stride = axis == 0 ? height * width : axis == 1 ? width : 1;
+        return next < 0 || next >= length(axis) ? -1 : index + step * stride;
+    }
+
+    /** The extent of each class. That of the background is empty. */
+    Extent[] extents(int classes) {
+        return extents(classes, k -> k == 0 ? -1 : k);
+    }
+
+    /** The joint extent of some classes. */
+    Extent extent(IntPredicate isIncluded) {
+        return extents(1, k -> isIncluded.test(k) ? 0 : -1)[0];
+    }
+
+    /** The extents of groups 0 … count - 1; {@code target} gives the group of a class, or -1. */
+    Extent[] extents(int count, IntUnaryOperator target) {
+        int[] targets = IntStream.range(0, LabelMap.MAX_CLASSES).map(target).toArray();
+        Extent[] extents = new Extent[count];
+        Arrays.setAll(extents, k -> new Extent());
+        for (int row = 0; row < depth * height; row++) {
+            int z = row / height;
+            for (int x = 0; x < width; x++) {
+                int k = targets[labels[row * width + x]];
+                if (k >= 0) {
+                    extents[k].add(z, row - z * height, x);
+                }
+            }
+        }
+        return extents;
+    }
+
+    /** The classes on a small grid that extends 2.5 standard deviations from the centre of a pose. */
+    Voxels sketch(Pose pose, boolean isVolume) {
+        int side = isVolume ? 16 : 32;
+        Voxels sketch = new Voxels(isVolume ? side : 1, side, side);
+        IntToDoubleFunction offset = i -> 5 * ((i % side + 0.5) / side - 0.5);
+        for (int p = 0; p < sketch.labels.length; p++) {
+            sketch.labels[p] = (byte) at(
+                    isVolume ? pose.position(0, offset.applyAsDouble(p / side / side)) : 0,
+                    pose.position(1, offset.applyAsDouble(p / side)),
+                    pose.position(2, offset.applyAsDouble(p)));
+        }
+        return sketch;
+    }
+
+    /** Encodes it with the padded size, field of view and class count of another mask. */
+    CaseMask packLike(CaseMask other) {
+        int classes = other.slice(0).classes();
+        CaseMask padded = CaseMask.generate(depth, z -> other.frame()
+                .around(LabelMap.adopt(
+                        height, width, classes, Arrays.copyOfRange(labels, index(z, 0, 0), index(z + 1, 0, 0)))));
+        return new CaseMask(padded.packed(), other.fieldOfView());
     }
 }

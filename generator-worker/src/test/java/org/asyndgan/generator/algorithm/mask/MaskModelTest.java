@@ -1,12 +1,14 @@
 package org.asyndgan.generator.algorithm.mask;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -16,6 +18,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
 class MaskModelTest {
@@ -69,9 +72,43 @@ class MaskModelTest {
     }
 
     @Test
-    void treatsAClassThatEnclosesTheOthersAsTheBody() {
-        assertThat(body(HEADS, false)).isEqualTo(1);
-        assertThat(body(masks(MaskModelTest::organs), false)).isZero();
+    void sortsClassesIntoOrgansAndLesionsUnlessTheRunNamesTheOrgans() {
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("image.labels", List.of(0, 5, 6, 7), "image.classNames", List.of("air", "head", "rim", "core")));
+
+        assertThat(Anatomy.describe(run, cases(HEADS))).contains(": head; placed one by one: rim, core.");
+        assertThat(Anatomy.describe(run.with("generator.organs", List.of(5, 6)), cases(HEADS)))
+                .contains(": head, rim; placed one by one: core.");
+        assertThat(Anatomy.describe(run.with("generator.organs", List.of(0)), cases(HEADS)))
+                .contains(": none; placed one by one: head, rim, core.");
+        assertThatThrownBy(() -> run.with("generator.organs", List.of(4))).hasMessageContaining("generator.organs [4]");
+    }
+
+    @Test
+    void leavesOutAnOrganThatTheTemplateLacks() {
+        List<LabelMap> masks = new ArrayList<>(masks(MaskModelTest::organs));
+        masks.set(0, masks.get(0).mapped(k -> k == 2 ? 0 : k));
+
+        List<LabelMap> mixed = mix(masks, false).subList(0, COUNT);
+
+        assertThat(frequency(mixed, 1)).isEqualTo(1);
+        assertThat(frequency(mixed.subList(0, 1), 2)).isZero();
+        assertThat(frequency(mixed.subList(1, COUNT), 2)).isEqualTo(1);
+    }
+
+    /** The mean of a ring and a disc would be neither. */
+    @Test
+    void doesNotMixCasesOfDifferentAnatomy() {
+        List<LabelMap> masks = masks(random -> {
+            Ellipse organ = Ellipse.sample(24, 24, 1, 16, random);
+            double hole = random.nextBoolean() ? 0.7 : 0;
+            return LabelMap.generate(SIDE, SIDE, 2, p -> organ.distance(p) >= hole && organ.distance(p) < 1 ? 1 : 0);
+        });
+        int middle = 24 * SIDE + 24;
+
+        assertThat(mix(masks, false).subList(0, COUNT).stream().map(mask -> mask.at(middle)))
+                .containsExactlyElementsOf(
+                        masks.stream().map(mask -> mask.at(middle)).toList());
     }
 
     @Test
@@ -125,15 +162,6 @@ class MaskModelTest {
     }
 
     @Test
-    void findsTheBodyIfFewMasksHaveOne() {
-        List<LabelMap> masks = new ArrayList<>(HEADS);
-        IntStream.range(3, COUNT).forEach(i -> masks.set(i, lesion(masks.get(i))));
-
-        assertThat(body(masks, true)).isEqualTo(1);
-        assertThat(body(masks.subList(3, COUNT), true)).isZero();
-    }
-
-    @Test
     void dependsOnTheMasksAndNotOnlyOnThePublishedSeed() {
         List<LabelMap> others = new ArrayList<>(HEADS);
         others.set(COUNT - 1, HEADS.get(COUNT - 1).mapped(k -> k == 3 ? 2 : k));
@@ -156,9 +184,15 @@ class MaskModelTest {
 
     @Test
     void variesTheNumberOfCells() {
-        LabelMap cells = LabelMap.generate(SIDE, SIDE, 2, p -> p % 12 / 3 == 1 && p / SIDE % 12 / 3 == 1 ? 1 : 0);
+        // One cell lies anywhere in each of 4 x 4 squares.
+        List<LabelMap> cells = masks(random -> {
+            List<Ellipse> all = IntStream.range(0, 16)
+                    .mapToObj(i -> Ellipse.sample(6 + i / 4 * 12, 6 + i % 4 * 12, 3, 2, random))
+                    .toList();
+            return LabelMap.generate(SIDE, SIDE, 2, p -> all.stream().anyMatch(cell -> cell.distance(p) < 1) ? 1 : 0);
+        });
 
-        IntSummaryStatistics counts = mix(Collections.nCopies(COUNT, cells), false).stream()
+        IntSummaryStatistics counts = mix(cells, false).stream()
                 .mapToInt(mask -> new ConnectedComponents(mask).count())
                 .summaryStatistics();
 
@@ -259,7 +293,7 @@ class MaskModelTest {
 
             assertThat(sample(kidneys, 1))
                     .allSatisfy(mask -> assertThat(structures(mask).subList(0, 2))
-                            .extracting(Structure::isLeft)
+                            .extracting(piece -> piece.extent.centre(2) < SIDE / 2.0)
                             .containsExactlyInAnyOrder(true, false));
         }
     }
@@ -278,11 +312,11 @@ class MaskModelTest {
                             return row > 7 && row < 40 && Math.hypot(across, deep) < 1.3 ? 1 : 0;
                         }));
             });
-            double volume = structures(vessels.get(0)).get(0).volume;
+            double volume = structures(vessels.get(0)).get(0).volume();
 
             sample(vessels, 1).forEach(mask -> {
                 assertThat(structures(mask)).hasSize(1);
-                assertThat(structures(mask).get(0).volume).isBetween(0.6 * volume, 2 * volume);
+                assertThat((double) structures(mask).get(0).volume()).isBetween(0.6 * volume, 2 * volume);
             });
         }
     }
@@ -385,8 +419,8 @@ class MaskModelTest {
         assertThat(model(masks, false).sample(8, 0).slice(0).histogram()[1]).isPositive();
     }
 
-    private static List<Structure> structures(CaseMask mask) {
-        return Parts.of(mask, 0, 0, mask.depth() > 1).structures();
+    private static List<Piece> structures(CaseMask mask) {
+        return Piece.cutFrom(Voxels.of(mask), k -> Math.min(k, 1));
     }
 
     private static List<CaseMask> volumes(Function<SplittableRandom, CaseMask> mask) {
@@ -406,10 +440,6 @@ class MaskModelTest {
 
     private static MaskModel model(List<LabelMap> real, boolean hasBody) {
         return new MaskModel(cases(real), 1, hasBody, SEED);
-    }
-
-    private static int body(List<LabelMap> real, boolean hasBody) {
-        return new Nesting(real.stream(), real.get(0).classes(), hasBody).body();
     }
 
     private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody) {

@@ -1,0 +1,191 @@
+package org.asyndgan.generator.algorithm.mask;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.Extent;
+
+/** A connected lesion, cell or vessel of a real mask. Immutable. */
+final class Piece {
+
+    /** Only the largest pieces of a mask of noise are kept. */
+    private static final int MAX_PIECES = 5000;
+
+    /** An organ that has this share of a piece's surface is its host, even if most of the piece lies outside it. */
+    private static final double ATTACHED = 0.15;
+
+    /** The radius of gyration over area per outline. It is 2 for a disc, and 10 for a line 14 times as long as wide. */
+    private static final double THIN = 10;
+
+    final Extent extent = new Extent();
+
+    /** The class that surrounds most of it, and that fills its place. */
+    final int ground;
+
+    /** The class in or on which it lies. It differs from the ground for a tumour that grows out of an organ. */
+    final int host;
+
+    /** Whether it touches only its ground. */
+    final boolean isEnclosed;
+
+    /** The faces of the image that it touches, numbered as in {@link Voxels#beyond}. */
+    final BitSet cuts = new BitSet();
+
+    private final Map<Integer, Integer> volumes = new TreeMap<>();
+    private final Voxels source;
+    private final int[] indices;
+    private final byte[] labels;
+    private final long outline;
+
+    /** The number of edges within the slices between each of its classes and each other one. */
+    private final Map<List<Integer>, Integer> borders = new HashMap<>();
+
+    /** Measures the voxels at these indices, which the mask has with negated classes. */
+    private Piece(Voxels mask, int[] indices, int[] kinds) {
+        this.source = mask;
+        this.indices = indices;
+        this.labels = new byte[indices.length];
+        int[] around = new int[kinds.length];
+        long edges = 0;
+        for (int i = 0; i < indices.length; i++) {
+            int p = indices[i];
+            labels[i] = (byte) -mask.labels[p];
+            volumes.merge((int) labels[i], 1, Integer::sum);
+            extent.add(mask.coordinate(p, 0), mask.coordinate(p, 1), mask.coordinate(p, 2));
+            for (int face = mask.depth == 1 ? 2 : 0; face < 6; face++) {
+                int next = mask.beyond(p, face);
+                if (next < 0) {
+                    cuts.set(face);
+                    edges += face < 2 ? 0 : 1;
+                } else if (mask.labels[next] >= 0) {
+                    around[mask.labels[next]] += kinds[mask.labels[next]] == 0 ? 1 : 0;
+                    edges += face < 2 ? 0 : 1;
+                }
+                if (face >= 2 && next >= 0 && mask.labels[next] != mask.labels[p]) {
+                    borders.merge(List.of((int) labels[i], Math.max(0, -mask.labels[next])), 1, Integer::sum);
+                }
+            }
+        }
+        this.outline = edges;
+        int surface = IntStream.of(around).sum();
+        int most = mostFrequent(around, -1);
+        int second = mostFrequent(around, most);
+        boolean isAttached =
+                second > 0 && most <= BodyMask.BODY && second > most && around[second] >= ATTACHED * surface;
+        this.ground = most;
+        this.host = isAttached && around[second] > 0 ? second : most;
+        this.isEnclosed = around[most] == surface;
+    }
+
+    private static int mostFrequent(int[] counts, int skipped) {
+        int best = skipped == 0 ? 1 : 0;
+        for (int k = 0; k < counts.length; k++) {
+            best = k != skipped && counts[k] > counts[best] ? k : best;
+        }
+        return best;
+    }
+
+    /**
+     * Fills the 26-connected pieces of a mask with their ground, and returns them largest first.
+     *
+     * @param kindOf 0 for a class that stays; touching classes of the same other kind form one piece
+     */
+    static List<Piece> cutFrom(Voxels mask, IntUnaryOperator kindOf) {
+        int[] kinds = IntStream.range(0, LabelMap.MAX_CLASSES).map(kindOf).toArray();
+        Comparator<Piece> bySize = Comparator.comparingInt(Piece::volume);
+        PriorityQueue<Piece> pieces = new PriorityQueue<>(bySize);
+        for (int p = 0; p < mask.labels.length; p++) {
+            if (kinds[mask.labels[p]] > 0) {
+                Piece piece = new Piece(mask, flood(mask, p, kinds), kinds);
+                IntStream.of(piece.indices).forEach(index -> mask.labels[index] = (byte) piece.ground);
+                pieces.add(piece);
+                if (pieces.size() > MAX_PIECES) {
+                    pieces.remove();
+                }
+            }
+        }
+        return pieces.stream()
+                .sorted(bySize.reversed().thenComparingInt(piece -> piece.indices[0]))
+                .toList();
+    }
+
+    /** Negates the piece at {@code start}, and returns its indices. */
+    private static int[] flood(Voxels mask, int start, int[] kinds) {
+        int kind = kinds[mask.labels[start]];
+        IntStream.Builder found = IntStream.builder();
+        Deque<Integer> queue = new ArrayDeque<>();
+        IntConsumer visit = p -> {
+            if (mask.labels[p] > 0 && kinds[mask.labels[p]] == kind) {
+                mask.labels[p] = (byte) -mask.labels[p];
+                found.add(p);
+                queue.add(p);
+            }
+        };
+        visit.accept(start);
+        while (!queue.isEmpty()) {
+            mask.forNeighbours(queue.remove(), visit);
+        }
+        return found.build().toArray();
+    }
+
+    List<Integer> classes() {
+        return List.copyOf(volumes.keySet());
+    }
+
+    /** In voxels. */
+    int volume() {
+        return indices.length;
+    }
+
+    int volume(int k) {
+        return volumes.getOrDefault(k, 0);
+    }
+
+    /** The length of the outline of some of its classes within the slices, in pixel edges. */
+    int outline(List<Integer> layer) {
+        return borders.entrySet().stream()
+                .filter(border -> layer.contains(border.getKey().get(0))
+                        && !layer.contains(border.getKey().get(1)))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
+    /** Whether it is long and thin, like a vessel. */
+    boolean isThin() {
+        return Pose.of(extent).radius() * outline > THIN * volume();
+    }
+
+    /** The number of discs, per slice, that have its area and outline. It is about 1 for a cell, and more for a clump. */
+    double lobes() {
+        return Math.PI * outline * outline / (64.0 * volume() * extent.length(0));
+    }
+
+    /** Copies it into an empty box, with a margin wherever the image has one. */
+    Voxels crop() {
+        int[] start = new int[3];
+        int[] length = new int[3];
+        for (int axis = 0; axis < 3; axis++) {
+            int margin = 2 + extent.length(axis) / 6;
+            start[axis] = Math.max(0, extent.min(axis) - margin);
+            length[axis] = Math.min(source.length(axis), extent.min(axis) + extent.length(axis) + margin) - start[axis];
+        }
+        Voxels crop = new Voxels(length[0], length[1], length[2]);
+        for (int i = 0; i < indices.length; i++) {
+            int z = source.coordinate(indices[i], 0) - start[0];
+            int y = source.coordinate(indices[i], 1) - start[1];
+            crop.labels[crop.index(z, y, source.coordinate(indices[i], 2) - start[2])] = labels[i];
+        }
+        return crop;
+    }
+}
