@@ -175,6 +175,7 @@ public final class DraftTraining {
         }
     }
 
+    /** NaN, which marks what the site does not know, stays NaN. */
     private static FloatTensor bounded(FloatTensor answer, NoisySample chain) {
         float limit = MAX_DEVIATIONS * chain.level().sigma();
         FloatTensor image = chain.image();
@@ -252,9 +253,12 @@ public final class DraftTraining {
         });
         int[] chosen = random.ints(batchSize, 0, buffered.size()).toArray();
         List<NoisySample> samples = IntStream.of(chosen).mapToObj(buffered::get).toList();
+        Map<SiteId, DraftStyle> styles = new TreeMap<>();
         NoisyBatch batch = inputOf(
                 samples,
-                IntStream.of(chosen).mapToObj(i -> style(owners.get(i), usable)).toList());
+                IntStream.of(chosen)
+                        .mapToObj(i -> styles.computeIfAbsent(owners.get(i), site -> style(site, usable)))
+                        .toList());
         long[] classCounts = pooled(usable).classCounts();
         if (Arrays.stream(classCounts).sum() > 0) {
             accumulate(batch, NoisySample.stack(samples, NoisySample::denoised), Diffusion.classWeights(classCounts));
