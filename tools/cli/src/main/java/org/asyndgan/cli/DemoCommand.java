@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
             "Starts Kafka, a schema registry, a generator, four sites and a segmentation trainer, and writes the"
                     + " synthetic data set and a report to runs/demo."
         },
-        footer = "  ./asyndgan demo --steps 1000")
+        footer = "  ./asyndgan demo --steps 400")
 @MainOptions({"--resume", "--no-baselines", "--steps", "--segmentation-steps", "--mode"})
 public final class DemoCommand implements Callable<Integer> {
 
@@ -31,13 +31,13 @@ public final class DemoCommand implements Callable<Integer> {
             "image.size",
             64,
             "steps",
-            300,
+            100,
             "draft.siteSteps",
             200,
             "draft.width",
             16,
             "generator.samples",
-            300,
+            240,
             "segmentation.steps",
             160,
             "segmentation.batchSize",
@@ -50,15 +50,23 @@ public final class DemoCommand implements Callable<Integer> {
     private final LocalOptions options = new LocalOptions(/* fineTunes= */ false);
 
     @Mixin
-    private final RunFlags flags = LocalOptions.runFlags(DEFAULTS);
+    private final RunFlags flags = LocalOptions.runFlags(DEFAULTS).showing("half of the steps", "draft.steps");
 
     @Override
     public Integer call() {
-        Map<String, Object> given = new HashMap<>(options.resume ? Map.of() : SHORT_RUN);
+        Map<String, Object> given = options.resume ? new HashMap<>(flags.given()) : shortRun(flags.given());
         Path runs = options.runs;
-        given.put("name", options.resume ? RunFolder.latestName(runs, "demo") : RunFolder.freeName(runs, "demo"));
-        given.putAll(flags.given());
+        given.putIfAbsent(
+                "name", options.resume ? RunFolder.latestName(runs, "demo") : RunFolder.freeName(runs, "demo"));
         return options.execute(given, data(), OptionalDouble.empty());
+    }
+
+    /** The demo's drafts already have the full resolution, so they get half of the steps instead of a sixth. */
+    private static Map<String, Object> shortRun(Map<String, Object> overrides) {
+        Map<String, Object> given = new HashMap<>(SHORT_RUN);
+        given.putAll(overrides);
+        given.putIfAbsent("draft.steps", DEFAULTS.with(given).steps() / 2);
+        return given;
     }
 
     /** Returns the folder of the sample images. */
@@ -72,8 +80,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     public static RunSettings settings(Path samples, Map<String, Object> overrides, RunFolder folder) {
-        Map<String, Object> given = new HashMap<>(SHORT_RUN);
-        given.putAll(overrides);
+        Map<String, Object> given = shortRun(overrides);
         LocalSettings local = new LocalSettings(samples.toString(), List.of(), false, Map.of());
         RunPlan plan = new RunPlan(given.keySet(), OptionalDouble.empty(), local);
         RunSettings requested = DEFAULTS.with(given);
