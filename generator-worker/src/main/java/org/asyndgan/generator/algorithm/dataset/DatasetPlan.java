@@ -147,33 +147,18 @@ public final class DatasetPlan {
     }
 
     /**
-     * Divides the masks and the styles of the cases among the sites in proportion to π_j. Each mask is used
-     * once per round: first in its own site's style, then, if allowed, in the other sites' until they have their share.
+     * Divides the cases among the sites in proportion to π_j. A mask keeps its own site's style, because a site's
+     * denoiser has seen no other site's masks, and draws poor images for them.
      */
     private void plan(Map<SiteId, Integer> quotas) {
-        List<SiteId> sites = quotas.keySet().stream()
-                .filter(site -> !real.get(site).isEmpty())
-                .toList();
-        boolean swapsStyles = sites.stream().map(library::hasBodies).distinct().count() == 1;
-        int[] spare = sites.stream()
-                .mapToInt(site -> quotas.get(site) - real.get(site).size())
-                .toArray();
-        for (SiteId site : quotas.keySet()) {
-            if (!sites.contains(site)) {
-                borrow(site, quotas.get(site));
-                continue;
+        quotas.forEach((site, quota) -> {
+            if (real.get(site).isEmpty()) {
+                borrow(site, quota);
+            } else {
+                templates.addAll(choose(site, quota, site));
+                styles.addAll(Collections.nCopies(quota, site));
             }
-            templates.addAll(choose(site, quotas.get(site), site));
-            for (int i = 0; i < quotas.get(site); i++) {
-                int round = i / real.get(site).size();
-                int style = (sites.indexOf(site) + round) % sites.size();
-                while (round > 0 && spare[style] <= 0) {
-                    style = (style + 1) % sites.size();
-                }
-                spare[style] -= round > 0 ? 1 : 0;
-                styles.add(swapsStyles ? sites.get(style) : site);
-            }
-        }
+        });
     }
 
     /** Gives a site without usable masks the shapes of others. Its style can only be used if they have bodies like its own. */

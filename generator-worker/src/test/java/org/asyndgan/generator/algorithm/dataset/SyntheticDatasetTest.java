@@ -60,24 +60,13 @@ class SyntheticDatasetTest {
     }
 
     @Test
-    void repeatsMasksInTheStylesOfOtherSitesUntilThoseHaveTheirShare() {
+    void repeatsMasksOnlyInTheStyleOfTheirSite() {
         assertThat(publishSamples(12).stream().flatMap(List::stream).map(SyntheticSample::index))
                 .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+
         assertThat(generated.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
-        // North's share is 3 of 12, of which its own mask takes one.
-        assertThat(generated.subList(3, 6)).map(text -> text.substring(5)).containsExactly("north", "north", "mercy");
-        assertThat(generated.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
-        assertThat(generated.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
-    }
-
-    /** Class 1 is the body, which north withholds. In mercy's style its background would be generated as air. */
-    @Test
-    void keepsEachSitesStyleIfOnlySomeSitesShareBodies() {
-        base = base.with("image.body", true);
-
-        publishSamples(12);
-
-        assertThat(generated).hasSize(12).containsOnly("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+        assertThat(generated.subList(3, 9)).containsOnly("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(generated.subList(9, 12)).containsOnly("3 as north");
     }
 
     @Test
