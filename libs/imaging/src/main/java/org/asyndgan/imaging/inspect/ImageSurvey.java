@@ -16,7 +16,7 @@ import org.asyndgan.imaging.volume.Plane;
 final class ImageSurvey {
 
     /** The least mean fraction of body in volumes that tissue fills. Dark fluid at their edges counts as air. */
-    private static final double FILLED = 0.9;
+    private static final double FILLED = 0.93;
 
     private final SiteFolder folder;
     private final int trainingCases;

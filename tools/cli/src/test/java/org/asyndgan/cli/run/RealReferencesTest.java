@@ -19,10 +19,10 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
-import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
@@ -39,7 +39,7 @@ class RealReferencesTest {
     @TempDir
     Path folder;
 
-    /** Non-square images are cropped; the crops depend on the seed and the site. */
+    /** Non-square images are padded or cropped; the crops depend on the seed and the site. */
     @ParameterizedTest
     @EnumSource(Fit.class)
     void findsEachImageOfASiteAfterItWasMirroredAndDimmed(Fit fit) throws IOException {
@@ -53,7 +53,8 @@ class RealReferencesTest {
             byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(site.name()));
             SharedMasks masks = SharedMasks.of(run, data.load(site, run), secret);
             for (SharedMask mask : masks.all()) {
-                FloatTensor mirrored = masks.sample(new MaskUse(mask.id(), 1)).image();
+                FloatTensor mirrored =
+                        new Dihedral(1).of(masks.clearedSample(mask.id()).image());
                 RealReferences.Partner partner = partners.nearest(mirrored.times(0.9));
                 assertThat(partner.site()).isEqualTo(site.name());
                 assertThat(partner.image()).isEqualTo(mirrored);
