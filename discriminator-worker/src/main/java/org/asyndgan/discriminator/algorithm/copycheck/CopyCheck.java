@@ -292,11 +292,11 @@ public final class CopyCheck {
         resemblances.putAll(state.resemblances());
     }
 
-    /** Whether every channel is nearly empty in more than half of the views, as after a run has shrunk the images. */
+    /** Whether every channel is nearly empty in more than half of the views, as after a run has shrunk the images. Mirrored padding is no content. */
     public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) {
         int[] covered = new int[run.isRgb() ? 1 : run.channels()];
         for (String id : masks.ids()) {
-            FloatTensor image = known(masks.wholeSample(id));
+            FloatTensor image = known(masks.clearedSample(id));
             for (int channel = 0; channel < covered.length; channel++) {
                 GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
                 covered[channel] += hasContent(ComparedSize.ofPatches(run), grid) ? 1 : 0;
