@@ -2,6 +2,7 @@ package org.asyndgan.generator.algorithm;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
@@ -56,6 +58,7 @@ public final class GeneratorLoop {
 
     private final CentralGenerator generator;
     private final FoldPlanner planner;
+    private final DatasetPlanner datasets;
     private final Set<SiteId> without;
     private final GeneratorInbox inbox;
     private final GeneratorOutbox outbox;
@@ -70,6 +73,14 @@ public final class GeneratorLoop {
     private double commitSeconds;
     private double revisionCheckedAt;
     private Optional<SyntheticDataset> published = Optional.empty();
+
+    /** The latest sites with which the run has tried to begin, and why no masks could be made for them. */
+    private List<FoldRecord.MemberChange> firstMembers = List.of();
+
+    private Optional<CodedException> maskRefusal = Optional.empty();
+
+    /** The combinations of sites whose patients and classes have been counted. */
+    private final Set<Set<SiteId>> checkedSites = new HashSet<>();
 
     /** Whether recovery has reproduced every record so far. If not, later checksums cannot match either. */
     private boolean isBitExact = true;
@@ -91,6 +102,7 @@ public final class GeneratorLoop {
                 sites.stream().filter(site -> !without.contains(site)).toList();
         this.generator = generator;
         this.planner = new FoldPlanner(generator, invited, new TopicBudgets(generator.run(), link, link, observer));
+        this.datasets = new DatasetPlanner(generator.run(), generator.masks(), observer::buildingMasks);
         this.without = Set.copyOf(without);
         this.inbox = link;
         this.outbox = link;
@@ -100,10 +112,15 @@ public final class GeneratorLoop {
         this.observer = observer;
     }
 
-    /** Runs one iteration and returns the amount of work done; 0 means idle, so the caller may back off. */
+    /**
+     * Runs one iteration and returns the amount of work done; 0 means idle, so the caller may back off.
+     *
+     * @throws CodedException ADG-310 to ADG-312 before the first step, if no good masks can be made for the data set
+     */
     public int pollOnce() {
         int arrivals = inbox.poll(this::take);
-        Optional<FoldStep> step = plan(arrivals);
+        Optional<FoldStep> step =
+                plan(arrivals).filter(next -> !generator.members().isEmpty() || canBegin(next));
         step.ifPresent(this::commit);
         return arrivals + (step.isPresent() ? 1 : 0);
     }
@@ -129,6 +146,31 @@ public final class GeneratorLoop {
         }
         return planner.next(
                 generator.run().deadline() > 0 && waited > generator.run().deadline());
+    }
+
+    /**
+     * Makes the masks of the data set before the first record, so that no training is wasted. If they cannot be made,
+     * the run waits for the sites that may still join, and fails if there are none.
+     */
+    private boolean canBegin(FoldStep first) {
+        List<FoldRecord.MemberChange> members = first.record().members();
+        if (!members.isEmpty() && !members.equals(firstMembers)) {
+            firstMembers = members;
+            Map<SiteId, Integer> images = new TreeMap<>();
+            for (FoldRecord.MemberChange member : members) {
+                generator.masks().freeze(member.site(), member.masksEnd());
+                images.put(member.site(), member.images());
+            }
+            checkedSites.add(images.keySet());
+            maskRefusal = DatasetPlanner.refusalOf(
+                    () -> datasets.plan(generator.run().weighting().weigh(images))
+                            .warnings()
+                            .forEach(observer::masksDiffer));
+        }
+        if (maskRefusal.isPresent() && awaited().isEmpty()) {
+            throw maskRefusal.get();
+        }
+        return members.isEmpty() || maskRefusal.isEmpty();
     }
 
     /**
@@ -163,6 +205,10 @@ public final class GeneratorLoop {
             step.record().members().forEach(change -> muteIfExcluded(change.site()));
             observer.recorded(step.record(), step.reports(), generator);
         }
+        if (!isFinished()
+                && steps.stream().anyMatch(step -> !step.record().members().isEmpty())) {
+            checkRemainingSites();
+        }
         if (steps.stream().anyMatch(step -> Previews.areDue(step.record(), generator.run()))) {
             observer.previewed(Previews.of(generator));
         }
@@ -177,6 +223,20 @@ public final class GeneratorLoop {
                 .anyMatch(
                         r -> !r.folds().isEmpty() || (isAsync() && !r.batches().isEmpty()))) {
             waitingSince = now();
+        }
+    }
+
+    /**
+     * Warns at once if a late or withdrawn site leaves too few patients for the data set. The training goes on, and the
+     * masks are made again only after it, because the sites may change again.
+     */
+    private void checkRemainingSites() {
+        Set<SiteId> sites = new TreeSet<>(generator.members().keySet());
+        sites.removeIf(site -> !generator.members().get(site).status().allowsUse());
+        if (!sites.isEmpty() && checkedSites.add(sites)) {
+            DatasetPlanner.refusalOf(() -> datasets.requireSuitable(sites))
+                    .ifPresent(e -> observer.masksDiffer(
+                            "Warning: no data set can be published unless the sites change again. " + e.getMessage()));
         }
     }
 
@@ -311,11 +371,12 @@ public final class GeneratorLoop {
      * call, which bounds the number of restarts.
      *
      * @return whether the data set is complete; if not, poll until {@link #canPublish} and call again
+     * @throws CodedException ADG-310 to ADG-312 if the sites have changed, and no good masks can be made any longer
      */
     public boolean publishSamples() {
         revise(Member::altersDataset);
         while (canPublish()) {
-            SyntheticDataset dataset = new SyntheticDataset(generator, observer::buildingMasks);
+            SyntheticDataset dataset = new SyntheticDataset(generator, datasets);
             if (dataset.samples(this::publishUnlessRevised)) {
                 dataset.warnings().forEach(observer::masksDiffer);
                 published = Optional.of(dataset);
@@ -327,7 +388,7 @@ public final class GeneratorLoop {
 
     /** Returns the generator of the data set; call it after {@link #publishSamples} has completed that. */
     public GeneratorFile generatorFile() {
-        return published.orElseThrow().file(observer::buildingMasks);
+        return published.orElseThrow().file();
     }
 
     private boolean publishUnlessRevised(List<SyntheticSample> samples) {
@@ -364,6 +425,11 @@ public final class GeneratorLoop {
     /** The sites that the run waits for because less than half of the data is present; otherwise empty. */
     public Set<SiteId> missingSites() {
         return planner.missingSites();
+    }
+
+    /** Why no masks can be made from the sites that are present, while the run waits for others before it begins. */
+    public Optional<CodedException> maskRefusal() {
+        return maskRefusal;
     }
 
     /** Whether the last step is taken and the data set waits for no site. */

@@ -23,6 +23,7 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
+import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.SiteChanged;
@@ -126,10 +127,16 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .publishedWithoutText()
             .health("published {samples} of {count} samples", "publishing to end");
     private static final EventType PUBLISHED = info("published").published();
+    private static final EventType MAKING_MASKS = info("makingMasks")
+            .publishedWithoutText()
+            .logEvery(30)
+            .health("made {masks} of {count} new masks", "the new masks");
     private static final EventType MASKS_DIFFER = warn("masksDiffer").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
+
+    private static final long MASK_REPORT_NANOS = 1_000_000_000;
 
     private final RunSettings run;
     private final Telemetry telemetry;
@@ -144,6 +151,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private boolean isFallbackReported;
     private long pollStartNanos;
     private long pollEndNanos;
+    private long masksReportedNanos = System.nanoTime();
 
     GeneratorTelemetry(RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop) {
         this.run = run;
@@ -232,6 +240,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
 
     /** Returns why the run cannot continue, or an empty string if it can. */
     private static String stallOf(GeneratorLoop loop, Set<SiteId> missing) {
+        if (loop.maskRefusal().isPresent()) {
+            return "The run waits for " + names(loop.awaited())
+                    + ", because the masks of the other sites do not suffice. "
+                    + loop.maskRefusal().get().getMessage();
+        }
         if (loop.lacksDenoisers()) {
             return "The run is stalled: its images come from a draft, but no site with a denoiser takes part any longer."
                     + " Ask such a site to approve or resume, or start a new run with the others. ("
@@ -534,7 +547,16 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void buildingMasks() {
+    public void buildingMasks(int made, int count) {
+        if (System.nanoTime() - masksReportedNanos >= MASK_REPORT_NANOS) {
+            masksReportedNanos = System.nanoTime();
+            telemetry
+                    .event(MAKING_MASKS)
+                    .data(new MasksMade(made, count))
+                    .with("masks", made)
+                    .with("count", count)
+                    .emit();
+        }
         checkStop.run();
     }
 

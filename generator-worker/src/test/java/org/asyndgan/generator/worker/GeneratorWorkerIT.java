@@ -54,8 +54,19 @@ class GeneratorWorkerIT {
 
     private static final PrintStream STDERR = System.err;
     private static final String SITES = "asyndgan.generator.sites";
-    private static final Map<String, Object> TINY =
-            Map.of("image.size", 16, "generator.width", 4, "generator.blocks", 1, "mode", "sync", "steps", 4);
+    private static final Map<String, Object> TINY = Map.of(
+            "image.size",
+            16,
+            "generator.width",
+            4,
+            "generator.blocks",
+            1,
+            "mode",
+            "sync",
+            "steps",
+            4,
+            "generator.realMasks",
+            true);
 
     private static LocalStack stack;
 
@@ -231,7 +242,6 @@ class GeneratorWorkerIT {
         Running site = site(mercy, Map.of(), Map.of());
         Map<String, Object> endless = new HashMap<>(TINY);
         endless.put("generator.samples", 100_000);
-        endless.put("generator.realMasks", true); // New masks would all be built before the first sample.
         Running generator = generator("one", Map.of(SITES, "mercy"), endless);
         until(() -> generator.waitingFor().contains("publishing"), generator, site);
 

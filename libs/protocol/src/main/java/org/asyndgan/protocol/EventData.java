@@ -64,13 +64,16 @@ public sealed interface EventData {
             PACE,
             /** Another site limits the run, or none does any longer. */
             BOTTLENECK_CHANGED,
-            /** The new masks differ from the real ones. */
+            /** A caveat about the masks of the data set. */
             MASKS_DIFFER
         }
     }
 
     /** The sites' shares at the end of the run. */
     record Shares(Map<SiteId, SiteShare> sites) implements EventData {}
+
+    /** The generator has made and checked {@code masks} of the data set's {@code count} new masks. */
+    record MasksMade(int masks, int count) implements EventData {}
 
     /** The generator has published {@code samples} of the data set's {@code count} samples. */
     record Published(int samples, int count) implements EventData {

@@ -1,5 +1,7 @@
 package org.asyndgan.protocol;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -15,6 +17,8 @@ import org.asyndgan.imaging.image.PackedLabels;
  * @param unknown 1 at each pixel that the discriminator ignores, so that no patch is placed there; empty if there is
  *     none, or if the run has no patches
  * @param fieldOfView the part of the mask that is not padding; a site without body masks mirrors it into the rest
+ * @param patients for each class, the count over all masks of the site; classes beyond its end have none. Every mask
+ *     repeats it, so it does not tell whose mask this is, and the masks that a site has joined with fix its counts
  */
 public record SharedMask(
         SiteId site,
@@ -23,7 +27,8 @@ public record SharedMask(
         Optional<SlicePosition> slice,
         Set<Integer> incomplete,
         Optional<LabelMap> unknown,
-        FieldOfView fieldOfView) {
+        FieldOfView fieldOfView,
+        List<PatientCount> patients) {
 
     /** The budget for the {@link #packedBytes} of one site. */
     public static final long MAX_BYTES_PER_SITE = 4L << 30;
@@ -36,8 +41,13 @@ public record SharedMask(
             throw new IllegalArgumentException(
                     "The incomplete classes of a mask must be from 1 to " + (labels.classes() - 1));
         }
+        if (patients.size() > labels.classes()) {
+            throw new IllegalArgumentException(
+                    "A mask with " + labels.classes() + " classes has " + patients.size() + " patient counts");
+        }
         fieldOfView.requireInside(labels);
         incomplete = Set.copyOf(incomplete);
+        patients = List.copyOf(patients);
     }
 
     /** Creates a mask without padding. */
@@ -47,13 +57,29 @@ public record SharedMask(
             LabelMap labels,
             Optional<SlicePosition> slice,
             Set<Integer> incomplete,
-            Optional<LabelMap> unknown) {
-        this(site, id, labels, slice, incomplete, unknown, FieldOfView.whole(labels.height(), labels.width()));
+            Optional<LabelMap> unknown,
+            List<PatientCount> patients) {
+        this(
+                site,
+                id,
+                labels,
+                slice,
+                incomplete,
+                unknown,
+                FieldOfView.whole(labels.height(), labels.width()),
+                patients);
     }
 
-    /** Creates a fully annotated mask. */
+    /** Creates a fully annotated mask of a site with many patients. */
     public SharedMask(SiteId site, String id, LabelMap labels, Optional<SlicePosition> slice) {
-        this(site, id, labels, slice, Set.of(), Optional.empty());
+        this(
+                site,
+                id,
+                labels,
+                slice,
+                Set.of(),
+                Optional.empty(),
+                Collections.nCopies(labels.classes(), PatientCount.MANY));
     }
 
     /** Creates the mask of a picture. */

@@ -1,7 +1,6 @@
 package org.asyndgan.cli;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,14 +94,12 @@ public final class GenerateCommand implements Runnable {
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
             screen.stage("Preparing the masks, with seed " + seed);
             Optional<MaskFolder> own = masks.map(path -> new MaskFolder(path, labels.mapping()));
-            List<FurtherCases.Case> requested = own.isPresent()
-                    ? withOwnMasks(further, own.get())
-                    : further.withNewMasks(cases.orElse(100), requiredClasses(run));
-            List<FurtherCases.Case> planned = new ArrayList<>();
-            for (FurtherCases.Case one : requested) {
-                planned.add(one);
-                screen.progress("masks", planned.size(), requested.size(), "");
-            }
+            List<FurtherCases.Case> planned = own.isPresent()
+                    ? List.copyOf(withOwnMasks(further, own.get()))
+                    : further.withNewMasks(
+                            cases.orElse(100),
+                            requiredClasses(run),
+                            (made, count) -> screen.progress("masks", made, count, ""));
             screen.stage("Generating the images");
             render(further, planned, renderer, samples, screen);
             screen.stage("Writing the data set");

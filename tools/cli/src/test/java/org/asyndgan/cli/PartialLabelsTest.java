@@ -88,8 +88,7 @@ class PartialLabelsTest {
         assertThat(learntClasses(site(1).masks())).containsOnly(LIVER + BodyMask.BODY);
         DatasetPlan plan = plan();
         assertThat(plan.masks()).isNotEmpty().allMatch(PartialLabelsTest::hasBothOrgans);
-        assertThat(IntStream.range(0, plan.masks().size()).mapToObj(plan::style))
-                .contains(new SiteId("b"));
+        assertThat(plan.cases()).map(DatasetPlan.Case::style).contains(new SiteId("b"));
     }
 
     @Test

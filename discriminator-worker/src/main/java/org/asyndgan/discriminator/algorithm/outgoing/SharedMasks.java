@@ -37,6 +37,7 @@ import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -72,6 +73,7 @@ public final class SharedMasks {
     private final SampleCache drafts = new SampleCache(this::readDraftSample);
     private long[] pixels = {};
     private long packedBytes;
+    private List<PatientCount> patientCounts = List.of();
 
     /**
      * Assigns an id to each view of the training cases.
@@ -90,6 +92,7 @@ public final class SharedMasks {
         this.hasBodies = dataset.hasBodies();
         this.site = site;
         this.dataset = dataset;
+        PatientCensus census = new PatientCensus(dataset);
 
         for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
@@ -101,9 +104,14 @@ public final class SharedMasks {
                         run.asksForVolumes() && view == 0 ? Optional.of(position(caseIndex, secret)) : Optional.empty();
                 String id = id("asyndgan mask", secret, number);
                 views.put(id, new View(caseIndex, window, slice));
-                addToTotals(id, seed.at("patch").at(number));
+                SharedMask mask = shared(id);
+                addToTotals(mask, seed.at("patch").at(number));
+                if (slice.isPresent() || !run.asksForVolumes()) {
+                    census.add(caseIndex, mask.labels(), mask.incomplete());
+                }
             }
         }
+        this.patientCounts = census.counts();
     }
 
     private SharedMasks(SharedMasks masks) {
@@ -115,6 +123,7 @@ public final class SharedMasks {
         this.views.putAll(masks.views);
         this.pixels = masks.pixels;
         this.packedBytes = masks.packedBytes;
+        this.patientCounts = masks.patientCounts;
     }
 
     private Crop whole() {
@@ -134,8 +143,7 @@ public final class SharedMasks {
         return unlabelled.withHostsUnknown(run.classLayout().toLabels(mask));
     }
 
-    private void addToTotals(String id, Seed seed) {
-        SharedMask mask = shared(id);
+    private void addToTotals(SharedMask mask, Seed seed) {
         packedBytes += mask.packedBytes();
         var unknown = new Unlabelled(Map.of(), mask.unknown().orElse(null));
         int[] counts = Crop.classFirst(mask.labels(), unknown, run.patchSize(), seed.random())
@@ -234,7 +242,8 @@ public final class SharedMasks {
                 view.slice(),
                 incompleteClasses(unlabelled, mask),
                 unknown,
-                dataset.fieldOfView(view.caseIndex()));
+                dataset.fieldOfView(view.caseIndex()),
+                patientCounts);
     }
 
     private boolean isMirrored(View view) {

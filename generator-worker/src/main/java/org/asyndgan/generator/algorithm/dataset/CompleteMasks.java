@@ -3,8 +3,6 @@ package org.asyndgan.generator.algorithm.dataset;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
@@ -12,62 +10,35 @@ import org.asyndgan.generator.algorithm.mask.SharedCase;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
-/**
- * Selects or builds the fully labelled masks that a synthetic data set follows.
- *
- * <p>Only fully annotated cases are used if there are enough. Otherwise each case gets the classes that it lacks from cases that
- * have them, at their place in the image.
- */
+/** Gives partly annotated cases the classes that they lack, from cases that have them and at their place in the image. */
 final class CompleteMasks {
 
     private final RunSettings run;
-    private final Map<SiteId, List<SharedCase>> shared;
     private final List<SharedCase> all;
     private final List<BitSet> incomplete;
-    private final long complete;
+    private final BitSet lent;
 
-    CompleteMasks(RunSettings run, Map<SiteId, List<SharedCase>> shared) {
+    /** Only the {@code lent} classes are taken from the {@code donors}. The others stay as they were annotated. */
+    CompleteMasks(RunSettings run, List<SharedCase> donors, BitSet lent) {
         this.run = run;
-        this.shared = shared;
-        this.all = LazyList.concat(shared.values());
+        this.all = donors;
         this.incomplete = all.stream().map(SharedCase::incomplete).toList();
-        this.complete = incomplete.stream().filter(BitSet::isEmpty).count();
+        this.lent = lent;
     }
 
-    /** Returns a view of a site's masks, which may be empty. */
-    List<CaseMask> of(SiteId site) {
-        List<SharedCase> cases = complete < all.size() && hasEnough()
-                ? LazyList.filter(shared.get(site), one -> one.incomplete().isEmpty())
-                : shared.get(site);
+    /** Returns a view of a site's completed cases. */
+    List<CaseMask> of(SiteId site, List<SharedCase> cases) {
         Seed seed = new Seed(run.seed()).at("completion").at(site.slug());
         return new LazyList<>(cases.size(), i -> completed(cases.get(i), seed.at(i)));
-    }
-
-    private boolean hasEnough() {
-        return complete
-                >= (long) SiteProfile.MIN_PATIENTS
-                        * (run.asksForVolumes() ? 1 : run.image().views());
-    }
-
-    /** Says what follows from partial labels, if there are any. */
-    Optional<String> warning() {
-        if (complete == all.size()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "Warning: " + complete + " of " + all.size() + " shared cases are fully annotated, so "
-                        + (hasEnough()
-                                ? "all masks of the data set follow these."
-                                : "masks combine the structures of different patients, or show them only in part. Look at them before you use the data set."));
     }
 
     private CaseMask completed(SharedCase one, Seed seed) {
         CaseMask mask = one.mask();
         BitSet missing = (BitSet) one.incomplete().clone();
+        missing.and(lent);
         int[] donors = missing.isEmpty() ? new int[0] : seed.permutation(all.size());
         for (int i = 0; i < donors.length && !missing.isEmpty(); i++) {
             BitSet supplied = (BitSet) missing.clone();

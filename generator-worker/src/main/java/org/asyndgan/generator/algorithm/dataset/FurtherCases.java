@@ -16,6 +16,7 @@ import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -25,7 +26,7 @@ import org.asyndgan.protocol.RunSettings;
  */
 public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed) {
 
-    private static final int MAX_ATTEMPTS = 50;
+    private static final String ADVICE = "Supply your own masks with --masks.";
     private static final int SEARCHED_BODIES = 32;
     private static final int MAX_DEPTH_RATIO = 2;
 
@@ -35,34 +36,39 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     private static final double MIN_COVERAGE = 0.8;
 
     /**
-     * Returns a view that builds a case with a new mask at each access.
+     * Returns cases with new masks, which have passed the same checks as those of the run's data set.
      *
      * @param required classes, among the run's with the body, that every case must contain
-     * @throws IllegalArgumentException if the generator cannot build such masks; the view may throw it too
+     * @throws IllegalArgumentException if no example has these classes
+     * @throws CodedException ADG-312 if the new masks do not resemble the real ones
      */
-    public List<Case> withNewMasks(int count, List<Integer> required) {
+    public List<Case> withNewMasks(int count, List<Integer> required, MaskProgress progress) {
         RunSettings run = file.run();
-        List<CaseMask> masks = file.masks();
-        Predicate<CaseMask> hasRequired = mask -> required.stream().allMatch(mask::contains);
-        List<Integer> templates = examples(hasRequired);
-        var model = new FramedMaskModel(masks, run, seed.at("masks"));
-        return new LazyList<>(count, number -> {
-            for (int attempt = 0; attempt < MAX_ATTEMPTS && !templates.isEmpty(); attempt++) {
-                int template = templates.get((number + attempt) % templates.size());
-                CaseMask mask = model.sample(template, (long) number * MAX_ATTEMPTS + attempt);
-                if (hasRequired.test(mask)) {
-                    return new Case(mask, styleOf(template));
-                }
-            }
+        MaskLimits limits = file.limits()
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.MASKS_UNLIKE_REAL,
+                        "The run published real masks, and had too few or too varied ones to make good new masks. "
+                                + ADVICE));
+        List<Integer> candidates = examples(mask -> required.stream().allMatch(mask::contains));
+        if (candidates.isEmpty()) {
             throw new IllegalArgumentException("The generator cannot build masks with the classes "
                     + required.stream().map(run::className).toList() + " in this style; supply them with --masks");
-        });
+        }
+        Templates templates = new Templates(file.masks());
+        List<Integer> chosen = templates.withEveryClass(
+                templates.choose(candidates, count, seed.at("templates")),
+                candidates,
+                run.classLayout().firstLabelled() - 1);
+        var model = new FramedMaskModel(file.masks(), run, seed.at("masks"));
+        List<CaseMask> masks = new CheckedMasks(run, templates, limits, model::sample)
+                .sample(chosen, candidates, mask -> () -> mask, progress, ADVICE);
+        return new LazyList<>(count, i -> new Case(masks.get(i), styleOf(chosen.get(i))));
     }
 
-    /** The accepted examples in a random order. A style with bodies cannot use those of a style without. */
+    /** The accepted examples. A style with bodies cannot use those of a style without. */
     private List<Integer> examples(Predicate<CaseMask> isAccepted) {
         boolean needsBody = style.filter(Style::hasBodies).isPresent();
-        return IntStream.of(seed.at("order").permutation(file.examples().size()))
+        return IntStream.range(0, file.examples().size())
                 .filter(i -> !needsBody
                         || file.style(file.examples().get(i).style().slug()).hasBodies())
                 .filter(i -> isAccepted.test(file.masks().get(i)))

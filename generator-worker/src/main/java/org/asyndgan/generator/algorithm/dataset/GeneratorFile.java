@@ -16,6 +16,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
@@ -35,6 +36,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
  * @param weights the moving average of the generator's weights
  * @param origin that of the run's data set
  * @param examples new masks, from which further ones are built
+ * @param limits those of the real masks, which further ones must pass; empty if the run could make no good new masks
  */
 public record GeneratorFile(
         RunSettings run,
@@ -42,7 +44,8 @@ public record GeneratorFile(
         GeneratorVersion version,
         SampleOrigin origin,
         List<Style> styles,
-        List<Example> examples) {
+        List<Example> examples,
+        Optional<MaskLimits> limits) {
 
     /** The file's name in the generator's state folder. */
     public static final String NAME = "generator.safetensors";
@@ -73,7 +76,8 @@ public record GeneratorFile(
                     contents.version(),
                     contents.toOrigin(),
                     contents.styles(),
-                    examples);
+                    examples,
+                    Optional.ofNullable(contents.limitsOrNull()));
         } catch (IOException | IllegalArgumentException | SnapshotException e) {
             throw new CodedException(
                     ErrorCode.GENERATOR_FILE_UNUSABLE,
@@ -99,7 +103,8 @@ public record GeneratorFile(
                         origin.privacy().orElse(null),
                         origin.initialWeights().orElse(null),
                         origin.withdrawals(),
-                        origin.denoisers())));
+                        origin.denoisers(),
+                        limits.orElse(null))));
         for (int i = 0; i < examples.size(); i++) {
             metadata.put(EXAMPLE + i, StateJson.write(examples.get(i)));
         }
@@ -150,7 +155,8 @@ public record GeneratorFile(
             PrivacyStatement privacyOrNull,
             WeightsOrigin initialWeightsOrNull,
             List<Withdrawal> withdrawals,
-            int denoisers) {
+            int denoisers,
+            MaskLimits limitsOrNull) {
 
         SampleOrigin toOrigin() {
             return new SampleOrigin(

@@ -3,12 +3,13 @@ package org.asyndgan.generator.algorithm.dataset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
-import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -17,6 +18,7 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.WeightsOrigin;
@@ -31,14 +33,16 @@ public final class SyntheticDataset {
 
     private final CentralGenerator generator;
     private final RunSettings run;
+    private final DatasetPlanner planner;
     private final DatasetPlan plan;
     private final SampleOrigin origin;
 
-    /** Builds the masks, which can take minutes, and calls {@code progress} often meanwhile. */
-    public SyntheticDataset(CentralGenerator generator, Runnable progress) {
+    /** Asks the planner for the cases of the learnt sites; see {@link DatasetPlanner#plan}. */
+    public SyntheticDataset(CentralGenerator generator, DatasetPlanner planner) {
         this.generator = generator;
         this.run = generator.run();
-        this.plan = new DatasetPlan(run, generator.masks(), generator.state().learnt(run.weighting()), progress);
+        this.planner = planner;
+        this.plan = planner.plan(generator.state().learnt(run.weighting()));
         this.origin = origin();
     }
 
@@ -53,35 +57,45 @@ public final class SyntheticDataset {
         int count = plan.masks().stream().mapToInt(CaseMask::depth).sum();
         Writer writer = new Writer(count, consumer);
         for (int number = 0; number < plan.masks().size(); number++) {
-            Style style = generator.style(plan.style(number));
-            CaseMask mask = plan.masks().get(number);
+            DatasetPlan.Case one = plan.cases().get(number);
             writer.slice = 0;
-            writer.view = mask.fieldOfView();
-            if (!renderer.render(mask, style, seed.at("noise").at(number), writer::add)) {
+            writer.view = one.mask().fieldOfView();
+            if (!renderer.render(
+                    one.mask(), generator.style(one.style()), seed.at("noise").at(number), writer::add)) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Describes where the masks differ much from the real ones. */
+    /** Says what follows from a withheld slice order, from partial labels, or from sites that are left out. */
     public List<String> warnings() {
-        return Stream.concat(plan.warnings().stream(), origin.masks().warnings(run::className).stream())
-                .toList();
+        Set<SiteId> learnt = generator.state().learnt(run.weighting()).keySet();
+        Stream<String> lost = IntStream.range(run.classLayout().firstLabelled(), run.classes())
+                .filter(k -> isShown(k, generator.members().keySet()) && !isShown(k, learnt))
+                .mapToObj(k -> "Warning: the data set lacks class " + run.className(k)
+                        + ", because the only sites that have it are left out.");
+        return Stream.concat(plan.warnings().stream(), lost).toList();
+    }
+
+    private boolean isShown(int k, Set<SiteId> sites) {
+        return sites.stream()
+                .anyMatch(site -> generator.masks().patients(site, k).shown() > 0);
     }
 
     /** Returns the generator that made this data set, with new masks even if the data set has real ones. */
-    public GeneratorFile file(Runnable progress) {
-        List<CaseMask> masks = run.generator().realMasks() ? plan.newMasks(progress) : plan.masks();
+    public GeneratorFile file() {
+        DatasetPlan source = planner.examples(generator.state().learnt(run.weighting()));
         List<GeneratorFile.Example> examples = new ArrayList<>();
         long bytes = 0;
-        for (int index : new Seed(run.seed()).at("examples").permutation(masks.size())) {
+        for (int index :
+                new Seed(run.seed()).at("examples").permutation(source.cases().size())) {
             if (bytes < MAX_EXAMPLE_BYTES && examples.size() < MAX_EXAMPLES) {
-                CaseMask mask = masks.get(index);
+                DatasetPlan.Case one = source.cases().get(index);
                 var example = new GeneratorFile.Example(
-                        plan.style(index),
-                        mask.packed().stream().map(PackedLabels::toArray).toList(),
-                        mask.fieldOfView());
+                        one.style(),
+                        one.mask().packed().stream().map(PackedLabels::toArray).toList(),
+                        one.mask().fieldOfView());
                 examples.add(example);
                 bytes += example.slices().stream()
                         .mapToLong(slice -> slice.length + 4)
@@ -97,7 +111,8 @@ public final class SyntheticDataset {
                 generator.state().learnt(run.weighting()).keySet().stream()
                         .map(generator::style)
                         .toList(),
-                examples);
+                examples,
+                source.limits());
     }
 
     private SampleOrigin origin() {

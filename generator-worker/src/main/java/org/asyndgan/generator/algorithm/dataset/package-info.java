@@ -1,7 +1,8 @@
 /**
  * The synthetic data set.
  *
- * <p>{@code DatasetPlan} chooses the mask and the style of each case, and {@code SyntheticDataset} generates its images.
+ * <p>{@code DatasetPlanner} selects the {@code RealMasks}, and makes {@code CheckedMasks} that follow them. It does so
+ * before the training. Afterwards {@code SyntheticDataset} generates the images of its {@code DatasetPlan}.
  * {@code GeneratorFile} stores what {@code FurtherCases} needs to generate more cases after the run.
  */
 package org.asyndgan.generator.algorithm.dataset;

@@ -36,12 +36,12 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
     /** Called when this process's engine has taken over the run from the one with this fingerprint. */
     default void handedOver(long step, String previousEngine) {}
 
-    /** Called often while the data set's new masks are built. Throwing aborts publishing; it can be retried. */
-    default void buildingMasks() {}
+    /** Called often while the data set's new masks are made. Throwing aborts the work; it can be retried. */
+    default void buildingMasks(int made, int count) {}
 
     /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
 
-    /** Called after publishing, for each class in which the new masks differ much from the real ones. */
+    /** Called for each caveat about the masks of the data set, before the training, when the sites change, and after publishing. */
     default void masksDiffer(String warning) {}
 }

@@ -49,6 +49,9 @@ public final class Anatomy {
     /** The median deviation of the logarithm of an organ's volume. Slices cut organs at any size. */
     private static final double MAX_SIZE_DEVIATION = 0.6;
 
+    /** The atlas cannot keep the size of a smaller structure, so it is placed like a lesion. */
+    private static final int MIN_ORGAN_VOXELS = 30;
+
     /** A class lies within others if they have this share of its outline. */
     private static final double ENCLOSED = 0.8;
 
@@ -154,7 +157,7 @@ public final class Anatomy {
         return surveys.stream().filter(survey -> survey.shapes.containsKey(k)).toList();
     }
 
-    /** The median Dice of the aligned shapes, beyond chance; 0 if there is only one, or their volumes or numbers vary like those of tumours. */
+    /** The median Dice of the aligned shapes, beyond chance; 0 if there is only one, they are tiny, or their volumes or numbers vary like those of tumours. */
     private double likeness(List<Survey> surveys, int k) {
         if (surveys.size() < 2) {
             return 0;
@@ -180,7 +183,7 @@ public final class Anatomy {
                 .collect(Collectors.groupingBy(survey -> survey.pieces.get(k), Collectors.counting()))
                 .values());
         boolean isScattered = usual < SAME_PIECES * surveys.size() && likeness < ALIKE_IF_SCATTERED;
-        return isScattered || (isVolume && deviation > MAX_SIZE_DEVIATION) ? 0 : likeness;
+        return isScattered || volume < MIN_ORGAN_VOXELS || (isVolume && deviation > MAX_SIZE_DEVIATION) ? 0 : likeness;
     }
 
     private static boolean keepsItsPlace(List<Survey> surveys, int k) {

@@ -6,10 +6,13 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SlicePosition;
 
@@ -28,6 +31,7 @@ record MaskHeader(
         int classes,
         boolean hasUnknown,
         Optional<SlicePosition> slice,
+        List<PatientCount> patients,
         BitSet incomplete) {
 
     static MaskHeader of(SharedMask mask, long offset) {
@@ -43,6 +47,7 @@ record MaskHeader(
                 labels.classes(),
                 mask.unknown().isPresent(),
                 mask.slice(),
+                mask.patients(),
                 incomplete);
     }
 
@@ -64,6 +69,12 @@ record MaskHeader(
                 out.writeInt(slice.get().index());
                 out.writeDouble(slice.get().spacing());
             }
+            out.writeInt(patients.size());
+            for (PatientCount count : patients) {
+                out.writeByte(count.shown());
+                out.writeByte(count.annotated());
+                out.writeByte(count.complete());
+            }
             out.write(incomplete.toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -83,8 +94,12 @@ record MaskHeader(
             Optional<SlicePosition> slice = in.readBoolean()
                     ? Optional.of(new SlicePosition(in.readLong(), in.readInt(), in.readDouble()))
                     : Optional.empty();
+            List<PatientCount> patients = new ArrayList<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                patients.add(new PatientCount(in.readByte(), in.readByte(), in.readByte()));
+            }
             BitSet incomplete = BitSet.valueOf(in.readNBytes(in.available()));
-            return new MaskHeader(id, offset, height, width, view, classes, hasUnknown, slice, incomplete);
+            return new MaskHeader(id, offset, height, width, view, classes, hasUnknown, slice, patients, incomplete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -26,6 +27,7 @@ import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
@@ -167,6 +169,11 @@ public final class MaskLibrary {
                 && Arrays.stream(masks.inUse).anyMatch(slot -> packed(slot).contains(BodyMask.BODY));
     }
 
+    /** The offset at which a member's masks were {@linkplain #freeze frozen}. */
+    public long frozenAt(SiteId site) {
+        return of(site).frozenAt;
+    }
+
     /** Whether a member shares body masks. */
     public boolean hasBodies(SiteId site) {
         return of(site).hasBodies;
@@ -175,6 +182,12 @@ public final class MaskLibrary {
     /** Returns the number of masks that a member had shared when it joined. */
     public int count(SiteId site) {
         return of(site).inUse.length;
+    }
+
+    /** Returns how many of a member's patients have a class, by its own report. */
+    public PatientCount patients(SiteId site, int classIndex) {
+        List<PatientCount> counts = header(of(site).inUse[0]).patients();
+        return classIndex < counts.size() ? counts.get(classIndex) : PatientCount.NONE;
     }
 
     /** Selects the masks, orientations and patches for a member's batch of {@code size} images. */
@@ -293,25 +306,19 @@ public final class MaskLibrary {
         return new SharedCase(mask.within(header(slots.get(0)).view()), incomplete);
     }
 
-    /** Stores new masks of the run's shape beside the shared ones, and returns a view of them. */
-    public List<CaseMask> keep(List<CaseMask> masks) {
-        List<int[]> slots = new ArrayList<>();
-        List<FieldOfView> views = new ArrayList<>();
-        for (CaseMask mask : masks) {
-            slots.add(mask.packed().stream()
-                    .map(PackedLabels::toArray)
-                    .mapToInt(store::add)
-                    .toArray());
-            views.add(mask.fieldOfView());
-        }
+    /** Stores a new mask of the run's shape beside the shared ones, and returns what reads it again. */
+    public Supplier<CaseMask> keep(CaseMask mask) {
+        int[] slots = mask.packed().stream()
+                .map(PackedLabels::toArray)
+                .mapToInt(store::add)
+                .toArray();
         int side = run.image().size();
-        return new LazyList<>(
-                slots.size(),
-                index -> new CaseMask(
-                        Arrays.stream(slots.get(index))
-                                .mapToObj(slot -> new PackedLabels(side, side, run.classes(), store.get(slot)))
-                                .toList(),
-                        views.get(index)));
+        FieldOfView view = mask.fieldOfView();
+        return () -> new CaseMask(
+                Arrays.stream(slots)
+                        .mapToObj(slot -> new PackedLabels(side, side, run.classes(), store.get(slot)))
+                        .toList(),
+                view);
     }
 
     private int store(SharedMask mask, long offset) {

@@ -2,13 +2,16 @@ package org.asyndgan.generator.algorithm.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
@@ -50,9 +53,16 @@ class DatasetPlanTest {
     }
 
     private static List<SharedMask> volumes(SiteId site, int count, int depth, double spacing) {
+        int patients = Math.min(count, PatientCount.ENOUGH);
         return new LazyList<>(
                 count * depth,
                 i -> new SharedMask(
-                        site, "m" + i, MASK, Optional.of(new SlicePosition(i / depth, i % depth, spacing))));
+                        site,
+                        "m" + i,
+                        MASK,
+                        Optional.of(new SlicePosition(i / depth, i % depth, spacing)),
+                        Set.of(),
+                        Optional.empty(),
+                        Collections.nCopies(2, new PatientCount(patients, patients, patients))));
     }
 }

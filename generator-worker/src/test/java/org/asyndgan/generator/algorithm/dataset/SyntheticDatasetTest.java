@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -23,6 +24,7 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
@@ -225,15 +227,24 @@ class SyntheticDatasetTest {
         generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
-        new SyntheticDataset(generator, () -> {}).samples(samples::addAll);
+        datasetOf(generator).samples(samples::addAll);
         return samples;
     }
 
     /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
     @Test
     void publishesByDefaultNoRealMaskAndNoPartOfARevokedSite() {
-        RunSettings run = LinearNetwork.RUN.with(Map.of(
-                "image.size", 16, "image.labels", List.of(0, 1, 2), "generator.siteCode", 0, "generator.samples", 50));
+        RunSettings run = LinearNetwork.RUN
+                .with(Map.of(
+                        "image.size",
+                        16,
+                        "image.labels",
+                        List.of(0, 1, 2),
+                        "generator.siteCode",
+                        0,
+                        "generator.samples",
+                        50))
+                .with("generator.realMasks", false);
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
         var generator = new CentralGenerator(
                 run,
@@ -253,7 +264,7 @@ class SyntheticDatasetTest {
         generator.apply(CentralGeneratorTest.changing(NORTH, FoldRecord.Status.REVOKED, 10));
         List<SyntheticSample> samples = new ArrayList<>();
 
-        new SyntheticDataset(generator, () -> {}).samples(samples::addAll);
+        datasetOf(generator).samples(samples::addAll);
 
         assertThat(samples)
                 .extracting(SyntheticSample::labels)
@@ -263,31 +274,32 @@ class SyntheticDatasetTest {
                 .allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
     }
 
-    /** A structure is never its own donor, so the only lesion is lost. */
     @Test
-    void warnsOfAClassThatTheNewMasksLack() {
-        RunSettings run = LinearNetwork.RUN.with(Map.of("image.size", 16, "image.body", true, "generator.siteCode", 0));
-        Network network = new LinearNetwork(3, 1, 0, 0, 0);
-        var generator = new CentralGenerator(
-                run,
-                network,
-                new Momentum(network.parameters()),
-                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
-        for (int i = 0; i < 10; i++) {
-            int lesion = i == 0 ? 2 : 1;
-            LabelMap mask = LabelMap.generate(16, 16, 3, p -> p == 136 ? lesion : 1);
-            generator.masks().add(new SharedMask(MERCY, "m" + i, mask), i);
-        }
-        generator.apply(CentralGeneratorTest.joining(MERCY, 10));
-        SyntheticDataset dataset = new SyntheticDataset(generator, () -> {});
+    void warnsOfAClassThatOnlyARevokedSiteHas() {
+        RunSettings run = LinearNetwork.RUN.with("generator.siteCode", 0);
+        Network network = new LinearNetwork(2, 1, 0, 0);
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
+        LabelMap healthy = LabelMap.of(1, 1, 2, new byte[1]);
+        List<PatientCount> counts = List.of(PatientCount.MANY, PatientCount.NONE);
+        generator
+                .masks()
+                .add(new SharedMask(MERCY, "m", healthy, Optional.empty(), Set.of(), Optional.empty(), counts), 0);
+        generator.masks().add(new SharedMask(NORTH, "m", healthy.mapped(k -> 1)), 0);
+        generator.apply(CentralGeneratorTest.joining(MERCY, 1));
+        generator.apply(CentralGeneratorTest.joining(NORTH, 1));
+        assertThat(datasetOf(generator).warnings()).isEmpty();
 
-        dataset.samples(samples -> true);
+        generator.apply(CentralGeneratorTest.changing(NORTH, FoldRecord.Status.REVOKED, 1));
 
-        assertThat(dataset.warnings())
+        assertThat(datasetOf(generator).warnings())
                 .singleElement()
                 .asString()
-                .startsWith(
-                        "Warning: in the new masks, class " + run.classTable().name(1) + " is lost");
+                .contains("lacks class " + run.className(1));
+    }
+
+    private static SyntheticDataset datasetOf(CentralGenerator generator) {
+        return new SyntheticDataset(
+                generator, new DatasetPlanner(generator.run(), generator.masks(), MaskProgress.NONE));
     }
 
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
@@ -313,7 +325,7 @@ class SyntheticDatasetTest {
         List<List<SyntheticSample>> passes = new ArrayList<>();
         var promised = new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), promises, List.of(), Map.of(), 0);
         generator.apply(new FoldStep(promised, Map.of()));
-        new SyntheticDataset(generator, () -> {}).samples(passes::add);
+        datasetOf(generator).samples(passes::add);
         return passes;
     }
 

@@ -14,6 +14,8 @@ import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.Momentum;
 import org.asyndgan.fixture.WatchedNetwork;
 import org.asyndgan.generator.algorithm.Previews;
+import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
+import org.asyndgan.generator.algorithm.dataset.MaskProgress;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.imaging.image.LabelMap;
@@ -115,7 +117,8 @@ public class CentralGeneratorTest {
         }
         generator.apply(joining(north, 39));
 
-        new SyntheticDataset(generator, () -> {}).samples(samples -> true);
+        new SyntheticDataset(generator, new DatasetPlanner(generator.run(), generator.masks(), MaskProgress.NONE))
+                .samples(samples -> true);
 
         assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
         assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);

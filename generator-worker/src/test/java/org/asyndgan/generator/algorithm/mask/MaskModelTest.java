@@ -17,7 +17,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.imaging.mask.MaskMeasures;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
@@ -247,13 +247,8 @@ class MaskModelTest {
                     SIDE, SIDE, 10, p -> organ.distance(p) < 1 ? 1 + p / SIDE / 16 * 3 + p % SIDE / 16 : 0);
         });
 
-        assertThat(MaskComparison.of(cases(parcels), sample(cases(parcels), 1)).rows())
-                .hasSize(9)
-                .allSatisfy(row -> {
-                    assertThat(row.generated().present()).isEqualTo(1);
-                    assertThat(row.generated().split()).isLessThanOrEqualTo(0.03);
-                    assertThat(row.generated().size()).isCloseTo(row.real().size(), withinPercentage(20));
-                });
+        assertThat(sample(cases(parcels), 1))
+                .allMatch(mask -> mask.foregroundClasses().cardinality() == 9);
     }
 
     @Test
@@ -270,15 +265,11 @@ class MaskModelTest {
                         }));
             });
 
-            List<MaskComparison.Row> rows =
-                    MaskComparison.of(hearts, sample(hearts, 6)).rows();
-
-            assertThat(rows.get(1).generated().holes()).isGreaterThan(0.97);
-            assertThat(rows).hasSize(3).allSatisfy(row -> {
-                assertThat(row.generated().split()).isLessThanOrEqualTo(0.03);
-                assertThat(row.generated().unusualContact()).isLessThanOrEqualTo(0.03);
-                assertThat(row.generated().size()).isCloseTo(row.real().size(), withinPercentage(20));
-            });
+            assertThat(sample(hearts, 6))
+                    .map(MaskMeasures::new)
+                    .filteredOn(heart ->
+                            heart.contact(3, 0) < 0.03 && heart.pieces(3).count() == 1)
+                    .hasSizeGreaterThan(5 * hearts.size());
         }
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.image;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -71,6 +72,14 @@ public record CaseMask(List<PackedLabels> packed, FieldOfView fieldOfView) {
         Frame frame = frame();
         Dihedral allowed = frame.height() == frame.width() ? flip : new Dihedral(flip.element() & ~1);
         return map(slice -> frame.around(allowed.of(frame.inside(slice))));
+    }
+
+    /** The foreground classes that any voxel has. */
+    public BitSet foregroundClasses() {
+        BitSet found = new BitSet();
+        packed.forEach(slice -> slice.addClassesTo(found));
+        found.clear(0);
+        return found;
     }
 
     /** Whether any voxel has this class. */

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.image;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * A run-length encoded {@link LabelMap}, which never takes more than one byte per pixel. Immutable.
@@ -119,6 +120,14 @@ public final class PackedLabels {
             }
         }
         return false;
+    }
+
+    void addClassesTo(BitSet found) {
+        for (byte run : runs) {
+            if (run >= 0) {
+                found.set(run);
+            }
+        }
     }
 
     /** A copy of the encoded bytes. */

@@ -1,4 +1,7 @@
 /**
- * Compares the shapes in two sets of masks, such as real and generated ones. Read {@code MaskComparison} first.
+ * Compares new masks with real ones.
+ *
+ * <p>{@code MaskMeasures} describes one mask, {@code MaskLimits} decides whether it resembles the real ones, and
+ * {@code MaskComparison} compares whole sets.
  */
 package org.asyndgan.imaging.mask;

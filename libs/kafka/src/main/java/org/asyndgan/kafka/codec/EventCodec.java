@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
+import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
@@ -28,6 +29,7 @@ import org.asyndgan.schemas.AlertKind;
 import org.asyndgan.schemas.AlertsField;
 import org.asyndgan.schemas.DraftedField;
 import org.asyndgan.schemas.EventMessage;
+import org.asyndgan.schemas.MasksMadeField;
 import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.PublishedField;
 import org.asyndgan.schemas.ScoreField;
@@ -84,6 +86,8 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
             return new AlertsField(AlertKind.valueOf(alerts.kind().name()), lines(alerts.messages()));
         } else if (data instanceof Shares shares) {
             return new SharesField(byName(shares.sites(), Fields::encode));
+        } else if (data instanceof MasksMade made) {
+            return new MasksMadeField(made.masks(), made.count());
         } else if (data instanceof Published published) {
             return new PublishedField(published.samples(), published.count());
         } else if (data instanceof Trained trained) {
@@ -117,6 +121,8 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
             return new Alerts(Alerts.Kind.valueOf(alerts.getKind().name()), lines(alerts.getMessages()));
         } else if (field instanceof SharesField shares) {
             return new Shares(bySite(shares.getSites(), Fields::decode));
+        } else if (field instanceof MasksMadeField made) {
+            return new MasksMade(made.getMasks(), made.getCount());
         } else if (field instanceof PublishedField published) {
             return new Published(published.getSamples(), published.getCount());
         } else if (field instanceof TrainedField trained) {

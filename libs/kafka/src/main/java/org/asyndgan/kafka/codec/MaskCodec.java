@@ -2,10 +2,12 @@ package org.asyndgan.kafka.codec;
 
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SlicePosition;
 import org.asyndgan.schemas.MaskMessage;
+import org.asyndgan.schemas.PatientCountField;
 import org.asyndgan.schemas.SliceField;
 
 record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, MaskMessage> {
@@ -21,7 +23,10 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 slice,
                 mask.incomplete().stream().sorted().toList(),
                 mask.unknown().map(PixelCodec::encode).orElse(null),
-                PixelCodec.encode(mask.fieldOfView()));
+                PixelCodec.encode(mask.fieldOfView()),
+                mask.patients().stream()
+                        .map(count -> new PatientCountField(count.shown(), count.annotated(), count.complete()))
+                        .toList());
     }
 
     @Override
@@ -35,7 +40,10 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                         .map(at -> new SlicePosition(at.getVolume(), at.getIndex(), at.getSpacing())),
                 Set.copyOf(message.getIncomplete()),
                 Optional.ofNullable(message.getUnknown()).map(binary::labels),
-                pixels.fieldOfView(message.getFieldOfView()));
+                pixels.fieldOfView(message.getFieldOfView()),
+                message.getPatients().stream()
+                        .map(count -> new PatientCount(count.getShown(), count.getAnnotated(), count.getComplete()))
+                        .toList());
     }
 
     @Override

@@ -43,12 +43,12 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                         .map(row -> new MaskComparisonField(
                                 row.classIndex(), encodeShape(row.real()), encodeShape(row.generated())))
                         .toList(),
+                origin.masks().areCombined(),
                 PixelCodec.encode(sample.fieldOfView()));
     }
 
     private static ShapeField encodeShape(MaskComparison.Summary shape) {
-        return new ShapeField(
-                shape.present(), shape.size(), shape.split(), shape.holes(), shape.unusualContact(), shape.side());
+        return new ShapeField(shape.present(), shape.pieces(), shape.size(), shape.thickness());
     }
 
     private MaskComparison.Row decodeRow(MaskComparisonField row) {
@@ -58,13 +58,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
     }
 
     private static MaskComparison.Summary decodeShape(ShapeField shape) {
-        return new MaskComparison.Summary(
-                shape.getPresent(),
-                shape.getSize(),
-                shape.getSplit(),
-                shape.getHoles(),
-                shape.getUnusualContact(),
-                shape.getSide());
+        return new MaskComparison.Summary(shape.getPresent(), shape.getPieces(), shape.getSize(), shape.getThickness());
     }
 
     private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
@@ -95,7 +89,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                         .toList(),
                 (int) Fields.atLeast(0, "revision", message.getRevision()),
                 new MaskComparison(
-                        message.getMasks().stream().map(this::decodeRow).toList()),
+                        message.getMasks().stream().map(this::decodeRow).toList(), message.getCombinedMasks()),
                 message.getDenoisers());
         return new SyntheticSample(
                 Fields.decode(message.getGeneratedBy()),

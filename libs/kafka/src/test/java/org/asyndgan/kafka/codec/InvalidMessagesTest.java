@@ -22,6 +22,7 @@ import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.MaskUseField;
 import org.asyndgan.schemas.ParticipationField;
+import org.asyndgan.schemas.PatientCountField;
 import org.asyndgan.schemas.PublishedField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
@@ -50,7 +51,8 @@ class InvalidMessagesTest {
                         new SliceField(7L, 0, 3.0),
                         List.of(1),
                         labels(),
-                        new FieldOfViewField(8, 16, 80, 160)));
+                        new FieldOfViewField(8, 16, 80, 160),
+                        List.of(new PatientCountField(5, 4, 3))));
 
         mask.refuses("unknown.size", 4, "the mask has size 4");
         mask.refuses("unknown.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range");
@@ -174,6 +176,7 @@ class InvalidMessagesTest {
                         List.of(),
                         0,
                         List.of(),
+                        false,
                         new FieldOfViewField(8, 16, 80, 160)));
 
         sample.refuses("fieldOfView.width", 17, "exceeds its mask");

@@ -31,6 +31,7 @@ import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
+import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
@@ -48,6 +49,7 @@ import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.Rejection;
@@ -123,7 +125,8 @@ class RoundTripIT {
                         labels,
                         Optional.of(new SlicePosition(-9, 4, 2.5)),
                         Set.of(1),
-                        Optional.of(LabelMap.generate(labels.height(), labels.width(), 2, p -> p % 2))));
+                        Optional.of(LabelMap.generate(labels.height(), labels.width(), 2, p -> p % 2)),
+                        List.of(PatientCount.MANY, new PatientCount(3, 2, 1))));
     }
 
     @Property(tries = 10)
@@ -212,6 +215,7 @@ class RoundTripIT {
                 new SiteChanged(MERCY, Participation.COPY_ALARM),
                 Alerts.of(List.of(Alerts.Kind.values()).get(Math.floorMod(number, Alerts.Kind.values().length)), word),
                 new Shares(Map.of(MERCY, new SiteShare(0.1, 0.2, 0.3, 0.4))),
+                new MasksMade(1, 2),
                 new Published(1, 2),
                 new Trained(number, value, 0.1),
                 new Validated(number, value),
@@ -373,10 +377,12 @@ class RoundTripIT {
                                         : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))),
                                 List.of(new Withdrawal(version.step(), count % 2 == 0)),
                                 count / 5,
-                                new MaskComparison(List.of(new MaskComparison.Row(
-                                        1,
-                                        new MaskComparison.Summary(1, 90, 0.1, 0.2, 0.3, 0.4),
-                                        new MaskComparison.Summary(0.9, 80, 0.5, 0.6, 0.7, 0.8)))))));
+                                new MaskComparison(
+                                        List.of(new MaskComparison.Row(
+                                                1,
+                                                new MaskComparison.Summary(1, 2, 90, 4.5),
+                                                new MaskComparison.Summary(0.9, 3, 80, 5.5))),
+                                        true))));
     }
 
     @Provide

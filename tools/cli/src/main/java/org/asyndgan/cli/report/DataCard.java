@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
@@ -55,6 +56,9 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
             " Body outlines are blends of the sites' patients, and may reveal who took part.";
     private static final String NO_ANATOMY =
             "\n\nOutside the labels, the images show generated texture and not real anatomy. Intensities there may be implausible.";
+    private static final String COMBINED =
+            "\n\nWarning: too few patients were fully annotated, so the masks combine the"
+                    + " structures of different patients, or show them only in part.";
     private static final String PROHIBITED =
             """
             - Diagnosis, treatment, or any decision about a person.
@@ -156,11 +160,11 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
 
     private String masks() {
         MaskComparison masks = first.origin().masks();
-        return masks.rows().isEmpty()
-                ? ""
-                : "\n\nThe new masks, compared with the real ones. Pieces, holes and contacts are counted per slice,"
-                        + " and a hole is any enclosed class:\n\n" + masks.markdown(run::className) + "\n"
-                        + String.join("\n\n", masks.warnings(run::className));
+        String table = "\n\nEvery new mask was checked against the real ones, and so was the whole set. A piece is a"
+                + " connected region, its size is a geometric mean, and the thickness is twice the area over"
+                + " the perimeter. Classes of fewer than " + PatientCount.ENOUGH + " patients are not listed.\n\n"
+                + masks.markdown(run::className);
+        return (masks.areCombined() ? COMBINED : "") + (masks.rows().isEmpty() ? "" : table);
     }
 
     private String labels() {

@@ -134,11 +134,18 @@ public final class LocalRun {
 
     private void trainGan(BooleanSupplier read) {
         screen.stage("The sites prepare their images, share their masks and warm up their discriminators");
-        await(read, () -> recorder.areSitesTraining() || hasReached(1));
-        if (!hasReached(1)) {
+        await(read, () -> recorder.areSitesTraining() || recorder.areMasksBegun() || hasReached(1));
+        if (!recorder.areMasksBegun() && !hasReached(1)) {
             screen.stage("The sites train their denoisers, for at most " + run.denoiserSteps() + " steps each");
             await(read, () -> {
                 recorder.showSiteTraining(screen);
+                return recorder.areMasksBegun() || hasReached(1);
+            });
+        }
+        if (!hasReached(1)) {
+            screen.stage("Making the new masks, and checking them against the real ones");
+            await(read, () -> {
+                recorder.showMasks(screen);
                 return hasReached(1);
             });
         }
@@ -166,7 +173,7 @@ public final class LocalRun {
                 draftSteps,
                 run.steps(),
                 recorder::status);
-        screen.stage("Building the masks and generating the data set");
+        screen.stage("Generating the data set");
         await(read, () -> {
             recorder.showPublishing(screen);
             return workers.isDone(GENERATOR);

@@ -30,6 +30,7 @@ import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.protocol.EventData.Drafted;
+import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.SiteStatus;
@@ -129,6 +130,15 @@ final class RunRecorder {
             }
         }
         return line.toString().strip();
+    }
+
+    boolean areMasksBegun() {
+        return watch.latest(MasksMade.class).isPresent();
+    }
+
+    /** Shows how many new masks the generator has made, once it has started. */
+    void showMasks(Screen screen) {
+        watch.latest(MasksMade.class).ifPresent(now -> screen.progress("masks", now.masks(), now.count(), ""));
     }
 
     /** Shows how many samples the generator has published, once it has started. */

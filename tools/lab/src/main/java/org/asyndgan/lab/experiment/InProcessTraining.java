@@ -73,7 +73,7 @@ public final class InProcessTraining implements AutoCloseable {
             observer.progress("steps", step, run.steps(), latestLoss());
         }
         List<SyntheticSample> samples = loops.publishSamples();
-        warnings.forEach(observer::note);
+        warnings.stream().distinct().forEach(observer::note);
         List<List<TrainingSample>> cases = new ArrayList<>();
         for (SyntheticSample sample : samples) {
             if (sample.slice() == 0) {

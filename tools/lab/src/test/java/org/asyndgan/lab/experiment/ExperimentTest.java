@@ -91,7 +91,7 @@ class ExperimentTest {
 
     @Test
     void anAsyncRunLosesNoBatch() {
-        run = run.with("mode", "ASYNC").with("steps", 40);
+        run = run.with(Map.of("mode", "ASYNC", "steps", 40, "generator.realMasks", true));
         SiteDataset east = SiteDataset.load(data().sites().get(0), run.classTable(), run.dataset());
 
         try (var training = new InProcessTraining(run, List.of(east))) {

@@ -50,6 +50,8 @@ public final class SimulatedRun {
 
     public final FailingWriter writer = new FailingWriter();
     public final MemoryLog log = new MemoryLog(writer);
+    GeneratorObserver observer = GeneratorObserver.NONE;
+
     private final RunSettings run;
     private final Map<SiteId, SiteDataset> datasets = new TreeMap<>();
     private final Map<SiteId, MemorySnapshots> siteSnapshots = new TreeMap<>();
@@ -117,8 +119,7 @@ public final class SimulatedRun {
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.generatorEnd(() -> random.nextInt(3));
         var cadence = new SnapshotSchedule(snapshots, () -> nanos, GeneratorObserver.NONE);
-        loop = new GeneratorLoop(
-                generator, siteIds(), List.of(without), link, cadence, () -> nanos, GeneratorObserver.NONE);
+        loop = new GeneratorLoop(generator, siteIds(), List.of(without), link, cadence, () -> nanos, observer);
         loop.recover();
     }
 

@@ -34,7 +34,7 @@ class SyntheticDatasetSimulation {
 
     @Test
     void losesNoSampleInACrashAndRepeatsThemBitForBit() {
-        RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
+        RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC).with("generator.realMasks", false);
         List<SyntheticSample> undisturbed = publishSamples(run(-1, settings, false));
 
         for (int seed = 0; seed < SCHEDULES; seed++) {

@@ -1,0 +1,255 @@
+package org.asyndgan.generator.algorithm.dataset;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
+import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.imaging.mask.MaskLimits;
+import org.asyndgan.protocol.PatientCount;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+
+/**
+ * Chooses the template and the style of each case of a synthetic data set, and makes its mask.
+ *
+ * <p>A plan depends only on the run's settings, the sites' masks and their shares, so a restarted generator makes the
+ * same one. Not thread-safe.
+ */
+public final class DatasetPlanner {
+
+    private static final String ADVICE =
+            "With `./asyndgan inspect`, look for wrong labels and for classes that are wrongly taken for organs"
+                    + " (--generator-organs). Or add patients"
+                    + " with similar anatomy, or start a new run with --generator-real-masks if the real masks may be published.";
+
+    private static final Set<ErrorCode> REFUSALS =
+            Set.of(ErrorCode.TOO_FEW_MASK_PATIENTS, ErrorCode.CLASS_LOST, ErrorCode.MASKS_UNLIKE_REAL);
+
+    private final RunSettings run;
+    private final MaskLibrary library;
+    private final MaskProgress progress;
+    private List<Object> latestInput = List.of();
+    private DatasetPlan latestOrNull;
+    private int made;
+
+    public DatasetPlanner(RunSettings run, MaskLibrary library, MaskProgress progress) {
+        this.run = run;
+        this.library = library;
+        this.progress = progress;
+    }
+
+    /**
+     * Plans the data set, which can take minutes. Returns the latest plan at once if the sites have not changed.
+     *
+     * @param shares π_j of one or more sites whose masks are frozen in the library
+     * @throws CodedException ADG-310 if new masks would come from too few patients, ADG-311 if a class would be lost,
+     *     ADG-312 if the new masks do not resemble the real ones
+     */
+    public DatasetPlan plan(Map<SiteId, Double> shares) {
+        Map<SiteId, Double> sorted = new TreeMap<>(shares);
+        List<Object> input =
+                List.of(sorted, sorted.keySet().stream().map(library::frozenAt).toList());
+        if (!input.equals(latestInput)) {
+            Layout layout = layout(sorted);
+            latestOrNull = run.generator().realMasks() ? withRealMasks(layout) : withNewMasks(layout);
+            latestInput = input;
+        }
+        return latestOrNull;
+    }
+
+    /**
+     * Plans the examples of the generator file, whose masks are new even if those of the data set are real. If the sites
+     * have allowed real masks and no good new ones can be made, the examples are unchecked and the plan has no limits.
+     */
+    DatasetPlan examples(Map<SiteId, Double> shares) {
+        if (!run.generator().realMasks()) {
+            return plan(shares);
+        }
+        Layout layout = layout(new TreeMap<>(shares));
+        try {
+            return withNewMasks(layout);
+        } catch (CodedException e) {
+            if (!REFUSALS.contains(e.code())) {
+                throw e;
+            }
+            FramedMaskModel model = model(layout);
+            List<Integer> chosen = layout.chosen();
+            List<CaseMask> unchecked = new LazyList<>(chosen.size(), i -> model.sample(chosen.get(i), i));
+            return planOf(layout, unchecked, List.of(), Optional.empty());
+        }
+    }
+
+    /** Counts the patients and classes of these sites as {@link #plan} does, and fails alike, but makes no masks. */
+    public void requireSuitable(Set<SiteId> sites) {
+        RealMasks real = RealMasks.of(run, library, sites);
+        if (!run.generator().realMasks()) {
+            real.requireEnoughPatients(run);
+        }
+    }
+
+    /** Runs a planner's method, and returns its exception if other sites could change the outcome. */
+    public static Optional<CodedException> refusalOf(Runnable planning) {
+        try {
+            planning.run();
+            return Optional.empty();
+        } catch (CodedException e) {
+            if (!REFUSALS.contains(e.code())) {
+                throw e;
+            }
+            return Optional.of(e);
+        }
+    }
+
+    private DatasetPlan withRealMasks(Layout layout) {
+        List<Integer> chosen = layout.chosen();
+        List<CaseMask> masks =
+                new LazyList<>(chosen.size(), i -> layout.templates().mask(chosen.get(i)));
+        return planOf(layout, masks, List.of(), Optional.empty());
+    }
+
+    private DatasetPlan withNewMasks(Layout layout) {
+        RealMasks real = layout.real();
+        real.requireEnoughPatients(run);
+        made = 0;
+        List<Integer> all = indices(real.all());
+        requireEveryClass(layout, all);
+        MaskLimits limits = MaskLimits.of(reporting(layout), run.image().body());
+        var checked = new CheckedMasks(run, layout.templates(), limits, model(layout)::sample);
+        List<CaseMask> masks = checked.sample(layout.chosen(), all, library::keep, this::report, ADVICE);
+        List<MaskComparison.Row> comparison =
+                checked.comparison(k -> real.patients().get(k) >= PatientCount.ENOUGH);
+        return planOf(layout, masks, comparison, Optional.of(limits));
+    }
+
+    private void requireEveryClass(Layout layout, List<Integer> all) {
+        BitSet lost = layout.templates().classesOf(all);
+        lost.andNot(layout.templates().classesOf(layout.chosen()));
+        lost.clear(0, run.classLayout().firstLabelled());
+        if (!lost.isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.CLASS_LOST,
+                    "The " + layout.chosen().size() + " cases of the data set have no room for the classes "
+                            + lost.stream().mapToObj(run::className).toList()
+                            + ". Start a new run with more --generator-samples.");
+        }
+    }
+
+    private FramedMaskModel model(Layout layout) {
+        return new FramedMaskModel(
+                reporting(layout), run, new Seed(run.seed()).at("release").at("masks"));
+    }
+
+    /** A view of the real cases that shows that work goes on while they are analysed. */
+    private List<CaseMask> reporting(Layout layout) {
+        List<CaseMask> cases = layout.real().all();
+        return new LazyList<>(cases.size(), i -> {
+            report(made, layout.chosen().size());
+            return cases.get(i);
+        });
+    }
+
+    private void report(int passed, int count) {
+        made = passed;
+        progress.report(passed, count);
+    }
+
+    /** Gives each mask a random orientation and its style. */
+    private DatasetPlan planOf(
+            Layout layout, List<CaseMask> masks, List<MaskComparison.Row> comparison, Optional<MaskLimits> limits) {
+        Seed flips = new Seed(run.seed()).at("mask").at("flip");
+        List<SiteId> styles = layout.styles();
+        List<DatasetPlan.Case> cases = new LazyList<>(masks.size(), i -> {
+            Dihedral flip = run.image().symmetry().sample(flips.at(i).random());
+            return new DatasetPlan.Case(masks.get(i).flipped(flip), styles.get(i));
+        });
+        return new DatasetPlan(
+                cases,
+                layout.real().areVolumes(),
+                new MaskComparison(comparison, layout.real().areCombined()),
+                limits,
+                layout.real().warnings());
+    }
+
+    /** Divides the templates and the styles of the cases among the sites in proportion to π_j. */
+    private Layout layout(Map<SiteId, Double> shares) {
+        RealMasks real = RealMasks.of(run, library, shares.keySet());
+        Templates templates = new Templates(real.all());
+        List<Integer> chosen = new ArrayList<>();
+        List<SiteId> styles = new ArrayList<>();
+        quotas(shares, real).forEach((site, quota) -> {
+            chosen.addAll(templates.choose(
+                    candidates(site, real),
+                    quota,
+                    new Seed(run.seed()).at("mask").at(site.slug())));
+            styles.addAll(Collections.nCopies(quota, style(site, real)));
+        });
+        int body = run.classLayout().firstLabelled() - 1;
+        return new Layout(real, templates, templates.withEveryClass(chosen, indices(real.all()), body), styles);
+    }
+
+    private static List<Integer> indices(List<CaseMask> cases) {
+        return new LazyList<>(cases.size(), i -> i);
+    }
+
+    private List<Integer> candidates(SiteId site, RealMasks real) {
+        return LazyList.concat(sources(site, real).stream().map(real::indicesOf).toList());
+    }
+
+    /** The sites whose cases fill a site's quota: its own, or else all that have bodies if any has. */
+    private List<SiteId> sources(SiteId site, RealMasks real) {
+        if (!real.borrowers().contains(site)) {
+            return List.of(site);
+        }
+        boolean withBodies = real.bySite().keySet().stream().anyMatch(library::hasBodies);
+        return real.bySite().keySet().stream()
+                .filter(lender -> library.hasBodies(lender) == withBodies)
+                .toList();
+    }
+
+    /**
+     * A mask keeps its own site's style, because a site's denoiser has seen no other site's masks, and generates poor
+     * images for them. Borrowed masks get the borrower's style, unless that needs bodies and they have none.
+     */
+    private SiteId style(SiteId site, RealMasks real) {
+        SiteId source = sources(site, real).get(0);
+        return library.hasBodies(site) && !library.hasBodies(source) ? source : site;
+    }
+
+    /** The number of cases of each site. */
+    private Map<SiteId, Integer> quotas(Map<SiteId, Double> shares, RealMasks real) {
+        int images = shares.keySet().stream().mapToInt(library::count).sum();
+        long samples = run.samples(real.areVolumes() ? images / run.image().views() : images);
+        Map<SiteId, Integer> quotas = new TreeMap<>();
+        double casesSoFar = 0;
+        for (SiteId site : shares.keySet()) {
+            long start = Math.round(casesSoFar);
+            casesSoFar += shares.get(site) * samples / (real.areVolumes() ? meanDepth(site, real) : 1);
+            quotas.put(site, (int) Math.max(real.areVolumes() ? 1 : 0, Math.round(casesSoFar) - start));
+        }
+        return quotas;
+    }
+
+    private double meanDepth(SiteId site, RealMasks real) {
+        return sources(site, real).stream()
+                .flatMap(source -> real.bySite().get(source).stream())
+                .mapToInt(CaseMask::depth)
+                .average()
+                .orElseThrow();
+    }
+
+    /** The template, as an index into all real cases, and the style of each synthetic case. */
+    private record Layout(RealMasks real, Templates templates, List<Integer> chosen, List<SiteId> styles) {}
+}

@@ -1,0 +1,109 @@
+package org.asyndgan.generator.algorithm.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskLimits;
+import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Real cases have an organ of class 1 with one to four lesions of class 2, and a separate organ of class 3. */
+class CheckedMasksTest {
+
+    private static final int SIDE = 48;
+    private static final RunSettings RUN =
+            RunSettings.DEFAULT.with(Map.of("image.size", SIDE, "image.labels", List.of(0, 1, 2, 3)));
+    private static final Box ORGAN = new Box(1, 2, 2, 25, 44);
+    private static final Box OTHER = new Box(3, 30, 4, 10, 10);
+    private static final Box LESION = new Box(2, 8, 8, 4, 4);
+    private static final List<Integer> ALL = IntStream.range(0, 40).boxed().toList();
+    private static final List<CaseMask> REAL =
+            ALL.stream().map(i -> withLesions(1 + i % 4, 4 + i % 5)).toList();
+
+    static Stream<Arguments> faultyMasks() {
+        return Stream.of(
+                Arguments.of("is missing", mask(ORGAN, OTHER)),
+                Arguments.of("number of voxels", mask(ORGAN, LESION, new Box(3, 30, 4, 14, 14))),
+                Arguments.of("thickness", mask(ORGAN, LESION, new Box(3, 30, 4, 3, 33))),
+                Arguments.of("number of pieces", mask(ORGAN, LESION, OTHER, new Box(3, 30, 20, 3, 3))),
+                Arguments.of(
+                        RUN.className(3) + " touches " + RUN.className(1),
+                        mask(ORGAN, LESION, new Box(3, 27, 4, 10, 10))),
+                Arguments.of("touches the edge", mask(ORGAN, LESION, new Box(3, 38, 4, 10, 10))),
+                Arguments.of("does not touch", mask(ORGAN, OTHER, new Box(2, 30, 30, 4, 4))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("faultyMasks")
+    void refusesAModelWhoseMasksAllHaveAFault(String fault, CaseMask faulty) {
+        assertThatThrownBy(() -> sample((template, number) -> faulty))
+                .hasMessageContainingAll("Only 0 of", fault, "Advice.", "ADG-312");
+    }
+
+    @ParameterizedTest
+    @MethodSource("faultyMasks")
+    void samplesAFaultyMaskAgain(String fault, CaseMask faulty) {
+        assertThat(sample((template, number) -> number % 3 < 2 ? faulty : REAL.get(template)))
+                .as(fault)
+                .isEqualTo(REAL);
+    }
+
+    @Test
+    void followsAnotherCaseIfOneKeepsFailing() {
+        assertThat(sample((template, number) -> template == 0 ? mask() : REAL.get(template)))
+                .hasSize(40)
+                .isSubsetOf(REAL);
+    }
+
+    @Test
+    void refusesASetWithTooFewLesionsAlthoughEachMaskPasses() {
+        assertThatThrownBy(() -> sample((template, number) -> withLesions(1, 6)))
+                .hasMessageContainingAll("As a set", "has 1 pieces per case (real: 2.5)", "ADG-312");
+    }
+
+    @Test
+    void refusesASetOfLargeLesionsAlthoughEachMaskPasses() {
+        assertThatThrownBy(() -> sample((template, number) -> withLesions(1 + template % 4, 8)))
+                .hasMessageContainingAll("As a set", "has 64 voxels per piece (real: 34)", "ADG-312");
+    }
+
+    @Test
+    void exchangesMasksUntilTheSetResemblesTheRealOne() {
+        List<CaseMask> masks = sample((template, number) -> number < 40 ? withLesions(1, 6) : REAL.get(template));
+
+        assertThat(masks).filteredOn(REAL::contains).hasSizeGreaterThan(30);
+    }
+
+    private static List<CaseMask> sample(BiFunction<Integer, Long, CaseMask> model) {
+        return new CheckedMasks(RUN, new Templates(REAL), MaskLimits.of(REAL, false), model)
+                .sample(ALL, ALL, mask -> () -> mask, MaskProgress.NONE, "Advice.");
+    }
+
+    private static CaseMask withLesions(int count, int side) {
+        Stream<Box> lesions = IntStream.range(0, count).mapToObj(i -> new Box(2, 8, 6 + 9 * i, side, side));
+        return mask(Stream.concat(Stream.of(ORGAN, OTHER), lesions).toArray(Box[]::new));
+    }
+
+    /** Later boxes cover earlier ones. */
+    private static CaseMask mask(Box... boxes) {
+        byte[] pixels = new byte[SIDE * SIDE];
+        for (Box box : boxes) {
+            for (int p = 0; p < box.height() * box.width(); p++) {
+                pixels[(box.top() + p / box.width()) * SIDE + box.left() + p % box.width()] = (byte) box.label();
+            }
+        }
+        return CaseMask.of(LabelMap.of(SIDE, SIDE, 4, pixels));
+    }
+
+    private record Box(int label, int top, int left, int height, int width) {}
+}

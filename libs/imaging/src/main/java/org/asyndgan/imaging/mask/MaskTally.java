@@ -1,0 +1,177 @@
+package org.asyndgan.imaging.mask;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.ToDoubleBiFunction;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.mask.MaskComparison.Summary;
+
+/**
+ * Sums the measures of a set of masks, to check a new set against a real one. Not thread-safe.
+ *
+ * <p>Every class is checked for how often it occurs. A class of separate structures, such as lesions, nuclei or vessels,
+ * is checked for their number and size, and for their thickness if they are thin. A class that is one region of a
+ * larger structure, such as a tumour's necrosis, is checked for its volume instead, because its fragments are not
+ * lesions.
+ */
+public final class MaskTally {
+
+    /** A statistic within this factor of the real one needs no improvement. */
+    private static final double GOOD_RATIO = 1.15;
+
+    /** A statistic fails beyond this factor, times an allowance for chance that shrinks with the number of cases. */
+    private static final double MAX_RATIO = 1.2;
+
+    /** A class is a region if this fraction of its surface touches classes that are not far larger, as a host organ is. */
+    private static final double MIN_REGION_CONTACT = 0.1;
+
+    private static final double MAX_REGION_RATIO = 10;
+
+    /** In pixels. Above it, the thickness says more about the roughness of an outline than about a width. */
+    private static final double MAX_THIN = 5;
+
+    /** The thickness of smaller pieces is an artefact of the grid. */
+    private static final int MIN_SHAPED_VOXELS = 20;
+
+    private static final Statistic FREQUENCY = new Statistic(
+            "occurs in %s %% of the cases", (set, k) -> 100 * set.summary(k).present(), 0);
+    private static final Statistic VOLUME = new Statistic("has %s voxels per case", MaskTally::meanVolume, 4);
+    private static final Statistic NUMBER =
+            new Statistic("has %s pieces per case", (set, k) -> set.summary(k).pieces(), 0);
+    private static final Statistic SIZE =
+            new Statistic("has %s voxels per piece", (set, k) -> set.summary(k).size(), 4);
+    private static final Statistic THICKNESS =
+            new Statistic("is %s pixels thick", (set, k) -> set.summary(k).thickness(), 0.2);
+
+    private final int[] present;
+    private final long[] volumes;
+    private final long[] pieces;
+    private final double[] logSizes;
+    private final double[] thicknesses;
+    private final double[][] contacts;
+    private int cases;
+
+    /** Creates an empty tally for masks with this many classes, including the background. */
+    public MaskTally(int classes) {
+        this.present = new int[classes];
+        this.volumes = new long[classes];
+        this.pieces = new long[classes];
+        this.logSizes = new double[classes];
+        this.thicknesses = new double[classes];
+        this.contacts = new double[classes][classes];
+    }
+
+    public void add(MaskMeasures mask) {
+        count(mask, 1);
+    }
+
+    /** Exchanges a mask that was added for another. */
+    public void replace(MaskMeasures old, MaskMeasures replacement) {
+        count(old, -1);
+        count(replacement, 1);
+    }
+
+    private void count(MaskMeasures mask, int sign) {
+        cases += sign;
+        for (int k = 1; k < present.length; k++) {
+            present[k] += mask.has(k) ? sign : 0;
+            pieces[k] += sign * mask.pieces(k).count();
+            logSizes[k] += sign * mask.pieces(k).mapToDouble(StrictMath::log).sum();
+            thicknesses[k] += sign * mask.thickness(k);
+            volumes[k] += sign * mask.volume(k);
+            for (int other = 1; other < present.length; other++) {
+                contacts[k][other] += sign * mask.contact(k, other);
+            }
+        }
+    }
+
+    /** Sums the logarithms of the factors by which the statistics miss a good match; 0 if none does. */
+    public double distanceFrom(MaskTally real) {
+        double distance = 0;
+        for (int k : real.classes().toArray()) {
+            for (Statistic statistic : statistics(k, real)) {
+                distance += Math.max(0, statistic.logRatio(this, real, k) - StrictMath.log(GOOD_RATIO));
+            }
+        }
+        return distance;
+    }
+
+    /** Describes each statistic that is too far from the real one; empty if the set passes. */
+    public List<String> faults(MaskTally real, IntFunction<String> className) {
+        List<String> faults = new ArrayList<>();
+        for (int k : real.classes().toArray()) {
+            double tolerance = StrictMath.log(MAX_RATIO) + 1 / Math.sqrt(real.present[k]);
+            statistics(k, real).stream()
+                    .filter(statistic -> statistic.logRatio(this, real, k) > tolerance)
+                    .forEach(statistic -> faults.add(className.apply(k) + " " + statistic.describe(this, real, k)));
+        }
+        return faults;
+    }
+
+    private List<Statistic> statistics(int k, MaskTally real) {
+        if (present[k] == 0) {
+            return List.of(FREQUENCY);
+        }
+        if (real.isRegion(k)) {
+            return List.of(FREQUENCY, VOLUME);
+        }
+        return real.summary(k).thickness() <= MAX_THIN && real.summary(k).size() >= MIN_SHAPED_VOXELS
+                ? List.of(FREQUENCY, NUMBER, SIZE, THICKNESS)
+                : List.of(FREQUENCY, NUMBER, SIZE);
+    }
+
+    private boolean isRegion(int k) {
+        double contact = classes()
+                .filter(other -> meanVolume(other) <= MAX_REGION_RATIO * meanVolume(k))
+                .mapToDouble(other -> contacts[k][other] / present[k])
+                .sum();
+        return contact >= MIN_REGION_CONTACT;
+    }
+
+    /** Returns the rounded statistics of this set and the real one, for the classes that may be published. */
+    public List<MaskComparison.Row> comparedWith(MaskTally real, IntPredicate isPublished) {
+        return real.classes()
+                .filter(isPublished)
+                .mapToObj(k -> new MaskComparison.Row(
+                        k, real.summary(k).rounded(), summary(k).rounded()))
+                .toList();
+    }
+
+    private IntStream classes() {
+        return IntStream.range(1, present.length).filter(k -> present[k] > 0);
+    }
+
+    private double meanVolume(int k) {
+        return (double) volumes[k] / present[k];
+    }
+
+    private Summary summary(int k) {
+        if (present[k] == 0) {
+            return new Summary(0, 0, 0, 0);
+        }
+        return new Summary(
+                (double) present[k] / cases,
+                (double) pieces[k] / present[k],
+                StrictMath.exp(logSizes[k] / pieces[k]),
+                thicknesses[k] / present[k]);
+    }
+
+    /** The {@code noise} of the pixel grid is added to both values, so that it does not dominate the ratio of tiny ones. */
+    private record Statistic(String phrase, ToDoubleBiFunction<MaskTally, Integer> value, double noise) {
+
+        double logRatio(MaskTally own, MaskTally real, int k) {
+            double ratio = (value.applyAsDouble(own, k) + noise) / (value.applyAsDouble(real, k) + noise);
+            return Math.abs(StrictMath.log(ratio));
+        }
+
+        String describe(MaskTally own, MaskTally real, int k) {
+            return phrase.formatted(text(own, k)) + " (real: " + text(real, k) + ")";
+        }
+
+        private String text(MaskTally set, int k) {
+            return MaskComparison.twoDigits(value.applyAsDouble(set, k)).toPlainString();
+        }
+    }
+}
