@@ -49,7 +49,10 @@ class OtherLanguageIT {
                 .isEqualTo(json.readTree(
                         "{\"id\":\"m-1\",\"labels\":{\"size\":64,\"classes\":2,\"data\":{\"type\":\"Buffer\",\"data\":"
                                 + Arrays.toString(labels)
-                                + "}},\"slice\":null,\"incomplete\":[],\"unknown\":null}"));
+                                + "}},\"slice\":null,\"incomplete\":[],\"unknown\":null,"
+                                + "\"fieldOfView\":{\"height\":64,\"width\":64,\"sourceHeight\":64,\"sourceWidth\":64},"
+                                + "\"patients\":[{\"shown\":5,\"annotated\":5,\"complete\":5},"
+                                + "{\"shown\":5,\"annotated\":5,\"complete\":5}]}"));
     }
 
     private static void installOrSkip() throws Exception {

@@ -147,8 +147,10 @@ class TwoRunsIT {
         try (Stream<Path> files = Files.list(centre.file(name + "/imagesTr"))) {
             assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(
                             ImageIO.read(file.toFile()).getWidth())
-                    .isEqualTo(size));
+                    .as("the width of the real pictures")
+                    .isEqualTo(32));
         }
+        assertThat(centre.file(name + "/README.md")).content().contains("at most " + size + " pixels per side");
     }
 
     private Service serve(NetworkNamespace machine, String name, String main, String arguments) throws IOException {
