@@ -36,8 +36,6 @@ import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -147,18 +145,8 @@ public final class AuditCommand implements Runnable {
         double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1)
                 ? run.image().sliceSpacing()
                 : 0;
-        List<Candidate> candidates = new ArrayList<>();
-        for (SiteDataset site : sites) {
-            for (Split split : List.of(Split.TRAIN, Split.TEST)) {
-                List<CaseMask> masks = site.caseMasks(split, sliceSpacing);
-                List<String> patients = site.casePatients(split, sliceSpacing);
-                for (int i = 0; i < masks.size(); i++) {
-                    candidates.add(
-                            new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
-                }
-            }
-        }
-        List<Attack> attacks = new MaskMembership(candidates, plan.masks()).attack(run.classLayout());
+        List<Candidate> candidates = sites.stream().flatMap(site -> Candidate.allOf(site, sliceSpacing).stream()).toList();
+        List<Attack> attacks = new MaskMembership(candidates, plan.masks(), run.sliceDistance()).attack(run.classLayout());
         out.println(plan.comparison().markdown(run::className));
         out.println(PrivacyAudit.MASKS);
         out.println(

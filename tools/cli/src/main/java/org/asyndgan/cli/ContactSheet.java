@@ -4,8 +4,10 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
@@ -18,6 +20,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.Drawing;
 
@@ -32,10 +35,21 @@ public final class ContactSheet {
 
     private ContactSheet() {}
 
-    /** Writes what the networks will see as a PNG file. The sites follow each other from the top, in name order. */
-    static void write(Path file, DatasetFolder data, RunSettings run) throws IOException {
+    /**
+     * Writes what the networks will see as a PNG file. The sites follow each other from the top, in name order.
+     *
+     * @return the masks of the training cases that it has read, which are the first few of each site
+     */
+    static List<CaseMask> write(Path file, DatasetFolder data, RunSettings run) throws IOException {
         List<SiteFolder> sites = data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
-        write(file, new LazyList<>(sites.size(), s -> samples(sites.get(s), run)), ROWS_PER_SITE, run);
+        List<CaseMask> masks = new ArrayList<>();
+        IntFunction<List<TrainingSample>> band = s -> {
+            SiteDataset images = firstCases(sites.get(s), run);
+            masks.addAll(images.caseMasks(Split.TRAIN, run.image().sliceSpacing()));
+            return samples(images);
+        };
+        write(file, new LazyList<>(sites.size(), band), ROWS_PER_SITE, run);
+        return masks;
     }
 
     /** Writes a PNG file with a band of {@code rows} rows for each list, from its least to its most foreground. */
@@ -63,7 +77,7 @@ public final class ContactSheet {
         PngFile.write(file, sheet);
     }
 
-    private static List<TrainingSample> samples(SiteFolder site, RunSettings run) {
+    private static SiteDataset firstCases(SiteFolder site, RunSettings run) {
         List<CaseFiles> cases = site.cases(Split.TRAIN).isEmpty() ? site.cases() : site.cases(Split.TRAIN);
         var some = new SiteFolder(
                 site.name(),
@@ -71,7 +85,10 @@ public final class ContactSheet {
                 site.labelMapping(),
                 site.description(),
                 site.skipped());
-        SiteDataset images = SiteDataset.load(some, run.classTable(), run.dataset());
+        return SiteDataset.load(some, run.classTable(), run.dataset());
+    }
+
+    private static List<TrainingSample> samples(SiteDataset images) {
         return Stream.concat(
                         IntStream.range(0, images.trainSize()).mapToObj(i -> images.sample(i, 0)),
                         images.testSamples().stream())

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.generator.algorithm.mask.Anatomy;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.ProfileFile;
@@ -60,7 +63,7 @@ public final class InspectCommand implements Callable<Integer> {
 
     @Mixin
     private final RunFlags flags = PlanCommand.runFlags(RunSettings.DEFAULT.values().keySet().stream()
-            .filter(path -> !path.startsWith("image."))
+            .filter(path -> !path.startsWith("image.") && !path.equals("generator.organs"))
             .toArray(String[]::new));
 
     @Override
@@ -90,7 +93,10 @@ public final class InspectCommand implements Callable<Integer> {
                                     : ". It has mean intensities, which differential privacy does not cover; --withhold-statistics omits them."));
         }
         try {
-            ContactSheet.write(sheet, folder, run);
+            List<CaseMask> masks = ContactSheet.write(sheet, folder, run);
+            if (!masks.isEmpty()) {
+                out.println(Anatomy.describe(run, masks));
+            }
         } catch (UncheckedIOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE, e.getMessage() + ". Choose another file with --sheet.", e);

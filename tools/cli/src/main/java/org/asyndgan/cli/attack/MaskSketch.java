@@ -23,9 +23,11 @@ final class MaskSketch {
     /** One number per row. */
     private final long[] rows;
 
+    private final int depth;
     private final int count;
 
-    private MaskSketch(long[] rows) {
+    private MaskSketch(long[] rows, int depth) {
+        this.depth = depth;
         this.rows = rows;
         this.count = Arrays.stream(rows).mapToInt(Long::bitCount).sum();
     }
@@ -61,7 +63,7 @@ final class MaskSketch {
             }
         }
         return new MaskSketch(
-                Arrays.copyOf(bits.toLongArray(), (bits.length() + SIDE * SIDE - 1) / (SIDE * SIDE) * SIDE));
+                Arrays.copyOf(bits.toLongArray(), (bits.length() + SIDE * SIDE - 1) / (SIDE * SIDE) * SIDE), slices.length);
     }
 
     /** The voxel of each cell along an axis, or -1 outside the mask. An empty profile stands for the whole axis. */
@@ -100,11 +102,44 @@ final class MaskSketch {
                 .toList();
     }
 
-    private static MaskSketch mirrored(long[] rows, boolean vertically, boolean horizontally) {
-        return new MaskSketch(IntStream.range(0, rows.length)
-                .mapToLong(y -> rows[vertically ? y ^ (SIDE - 1) : y])
+    private MaskSketch mirrored(long[] source, boolean vertically, boolean horizontally) {
+        return new MaskSketch(IntStream.range(0, source.length)
+                .mapToLong(y -> source[vertically ? y ^ (SIDE - 1) : y])
                 .map(row -> horizontally ? Long.reverse(row) : row)
-                .toArray());
+                .toArray(), depth);
+    }
+
+    /** The number of cells of all its classes, up to the last slice that has any. */
+    int cells() {
+        return rows.length * SIDE;
+    }
+
+    /** The city-block distance of each of the first cells from its class's outline, negative inside, up to {@code max}. */
+    byte[] signedDistances(int cells, int max) {
+        byte[] distances = new byte[cells];
+        long[] inside = Arrays.copyOf(rows, cells / SIDE);
+        long[] outside = Arrays.stream(inside).map(row -> ~row).toArray();
+        for (int step = 0; step < max; step++) {
+            for (int cell = 0; cell < cells; cell++) {
+                distances[cell] = (byte) (distances[cell] + ((outside[cell / SIDE] >>> cell) & 1) - ((inside[cell / SIDE] >>> cell) & 1));
+            }
+            inside = eroded(inside);
+            outside = eroded(outside);
+        }
+        return distances;
+    }
+
+    private long[] eroded(long[] bits) {
+        long[] eroded = new long[bits.length];
+        for (int y = 0; y < bits.length; y++) {
+            int z = y / SIDE % depth;
+            eroded[y] = bits[y] & (bits[y] >> 1) & ((bits[y] << 1) | 1)
+                    & bits[y % SIDE == 0 ? y : y - 1]
+                    & bits[y % SIDE == SIDE - 1 ? y : y + 1]
+                    & bits[z == 0 ? y : y - SIDE]
+                    & bits[z == depth - 1 || y + SIDE >= bits.length ? y : y + SIDE];
+        }
+        return eroded;
     }
 
     double bestDice(List<MaskSketch> others) {

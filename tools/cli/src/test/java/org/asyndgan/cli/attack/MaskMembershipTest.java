@@ -28,7 +28,7 @@ class MaskMembershipTest {
 
         Map<String, Double> aucs = attack(published);
 
-        assertThat(aucs).hasSize(12);
+        assertThat(aucs).hasSize(17);
         assertThat(aucs.get("labels, in place: best")).isGreaterThan(0.99);
         assertThat(aucs.get("labels, aligned: calibrated")).isGreaterThan(0.99);
         assertThat(aucs.get("body, aligned: best")).isGreaterThan(0.99);
@@ -41,6 +41,32 @@ class MaskMembershipTest {
 
         assertThat(aucs.get("labels, in place: best")).isLessThan(0.7);
         assertThat(aucs.get("labels, aligned: best")).isEqualTo(1);
+    }
+
+    @Test
+    void findsTurnedLesionsBySettingThemUpright() {
+        List<CaseMask> published = IntStream.range(0, MEMBERS)
+                .mapToObj(i -> head(i, 1, 0).map(slice -> LabelMap.generate(SIDE, SIDE, 3, p -> {
+                    // A turn by 45° around the middle.
+                    int down = p / SIDE - SIDE / 2;
+                    int right = p % SIDE - SIDE / 2;
+                    long y = SIDE / 2 + Math.round((down + right) / Math.sqrt(2));
+                    long x = SIDE / 2 + Math.round((right - down) / Math.sqrt(2));
+                    return slice.at(Math.floorMod(y * SIDE + x, SIDE * SIDE));
+                })))
+                .toList();
+
+        Map<String, Double> aucs = attack(published);
+
+        assertThat(aucs.get("labels, aligned: best")).isLessThan(0.7);
+        assertThat(aucs.get("labels, upright: best")).isGreaterThan(0.7);
+    }
+
+    @Test
+    void findsMembersInTheSpanOfThePublishedMasks() {
+        Map<String, Double> aucs = attack(IntStream.range(0, 20).mapToObj(i -> head(i, 3, 0)).toList());
+
+        assertThat(aucs.get("body, aligned: span")).isEqualTo(1);
     }
 
     @Test
@@ -69,10 +95,10 @@ class MaskMembershipTest {
                 .toList();
         List<CaseMask> published = List.of(head(0, 1, 0));
 
-        assertThat(new MaskMembership(slices, published).attack(new ClassLayout(3, false)))
-                .hasSize(12)
+        assertThat(new MaskMembership(slices, published, 1).attack(new ClassLayout(3, false)))
+                .hasSize(20)
                 .allMatch(attack -> attack.members() == 4 && attack.others() == 2);
-        assertThat(new MaskMembership(slices.subList(0, 15), published).attack(new ClassLayout(3, false)))
+        assertThat(new MaskMembership(slices.subList(0, 15), published, 1).attack(new ClassLayout(3, false)))
                 .isEmpty();
     }
 
@@ -82,7 +108,7 @@ class MaskMembershipTest {
                 .mapToObj(i -> new Candidate(
                         "p" + i, i < members, head(i, published.get(0).depth(), 0)))
                 .toList();
-        return new MaskMembership(candidates, published)
+        return new MaskMembership(candidates, published, 1)
                 .attack(new ClassLayout(2, true)).stream().collect(Collectors.toMap(Attack::name, attack -> attack.auc()
                         .value()));
     }
