@@ -21,7 +21,7 @@ import org.asyndgan.imaging.mask.Extent;
  * The mean shape of some organs in n cases, and how each case differs from it. Immutable.
  *
  * <p>The cases are aligned by the centroid and spread of these organs, and then {@linkplain Registration registered}.
- * A new shape is the mean, deformed by Σ wᵢvᵢ plus smooth noise, in the pose Σ wᵢpᵢ. With weights wᵢ = ±1/√(n − 1), every
+ * A new shape is the mean, deformed by a multiple of Σ wᵢvᵢ plus smooth noise, in the pose Σ wᵢpᵢ. With weights wᵢ = ±1/√(n − 1), every
  * case counts equally little and the covariance is the real one. One smooth map moves all organs, so that they keep their
  * neighbours.
  */
@@ -33,8 +33,11 @@ final class Atlas {
     /** The maps of one case have at most as many cells as this many single maps. */
     private static final int MAX_MAPS = 8;
 
+    /** The share of the mixed velocity that is kept. Noise replaces the rest, which makes members harder to recognise. */
+    private static final double GAIN = 0.7;
+
     /** The random velocity, relative to the real ones and, for cases that are all alike, to the organs' spread. */
-    private static final double NOISE = 0.3;
+    private static final double NOISE = 0.55;
 
     private static final double MIN_NOISE = 0.015;
 
@@ -241,7 +244,7 @@ final class Atlas {
                 }
                 // Interpolation has halved the noise.
                 double amplitude = 2 * Math.max(NOISE * Math.sqrt(squares), MIN_NOISE * mean.spread(axis));
-                velocity[axis][cell] = (float) (amplitude * noise[axis][cell] - sum);
+                velocity[axis][cell] = (float) (amplitude * noise[axis][cell] - GAIN * sum);
             }
         }
         return velocity;

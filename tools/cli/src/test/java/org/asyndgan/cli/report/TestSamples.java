@@ -23,7 +23,7 @@ public final class TestSamples {
             RunSettings.DEFAULT.with(Map.of("name", "nuclei", "image.size", 8, "image.labels", List.of(0, 2, 4)));
     public static final RunSettings VOLUMES = PICTURES.with(
             Map.of("image.channels", List.of("ct", "PET"), "image.plane", "CORONAL", "image.spacing", 2.5));
-    static final SampleOrigin ORIGIN = new SampleOrigin(
+    public static final SampleOrigin ORIGIN = new SampleOrigin(
             7,
             Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
             0,
