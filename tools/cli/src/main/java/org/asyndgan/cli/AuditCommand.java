@@ -145,8 +145,11 @@ public final class AuditCommand implements Runnable {
         double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1)
                 ? run.image().sliceSpacing()
                 : 0;
-        List<Candidate> candidates = sites.stream().flatMap(site -> Candidate.allOf(site, sliceSpacing).stream()).toList();
-        List<Attack> attacks = new MaskMembership(candidates, plan.masks(), run.sliceDistance()).attack(run.classLayout());
+        List<Candidate> candidates = sites.stream()
+                .flatMap(site -> Candidate.allOf(site, sliceSpacing).stream())
+                .toList();
+        List<Attack> attacks =
+                new MaskMembership(candidates, plan.masks(), run.sliceDistance()).attack(run.classLayout());
         out.println(plan.comparison().markdown(run::className));
         out.println(PrivacyAudit.MASKS);
         out.println(

@@ -62,7 +62,9 @@ class NewMasksTest {
 
         int[] organs = IntStream.rangeClosed(1, 8).toArray();
         List<double[]> usual = IntStream.of(organs)
-                .mapToObj(k -> IntStream.range(0, 3).mapToDouble(axis -> median(exports.real, real -> real.offset(k)[axis])).toArray())
+                .mapToObj(k -> IntStream.range(0, 3)
+                        .mapToDouble(axis -> median(exports.real, real -> real.offset(k)[axis]))
+                        .toArray())
                 .toList();
         for (int k : organs) {
             double volume = median(exports.real, real -> real.voxels(k).length);
@@ -70,7 +72,8 @@ class NewMasksTest {
                 assertThat((double) made.voxels(k).length).isBetween(0.5 * volume, 1.7 * volume);
                 assertThat(made.pieces(k)).hasSize(1);
                 double[] offset = made.offset(k);
-                assertThat(Collections.min(usual, Comparator.comparingDouble(place -> distance(place, offset)))).isEqualTo(usual.get(k - 1));
+                assertThat(Collections.min(usual, Comparator.comparingDouble(place -> distance(place, offset))))
+                        .isEqualTo(usual.get(k - 1));
             });
         }
     }
@@ -79,9 +82,12 @@ class NewMasksTest {
     void liversHaveTumoursOfTheRealNumberAndSize() {
         Exports exports = export(Phantoms::liver, 25);
 
-        List<Integer> real = exports.real.stream().flatMap(mask -> mask.pieces(2).stream()).toList();
-        List<Integer> made = exports.made.stream().flatMap(mask -> mask.pieces(2).stream()).toList();
-        assertThat((double) made.size() / NEW).isCloseTo((double) real.size() / exports.real.size(), withinPercentage(20));
+        List<Integer> real =
+                exports.real.stream().flatMap(mask -> mask.pieces(2).stream()).toList();
+        List<Integer> made =
+                exports.made.stream().flatMap(mask -> mask.pieces(2).stream()).toList();
+        assertThat((double) made.size() / NEW)
+                .isCloseTo((double) real.size() / exports.real.size(), withinPercentage(20));
         assertThat(median(made, size -> size)).isCloseTo(median(real, size -> size), withinPercentage(20));
         assertThat(exports.made).allMatch(mask -> mask.edges(2, 1) > 4 * mask.edges(2, 0), "tumours lie in the liver");
     }
@@ -91,7 +97,8 @@ class NewMasksTest {
         Exports exports = export(Phantoms::lungs, 14);
 
         assertThat(exports.real).allMatch(mask -> mask.pieces(1).size() == 2);
-        assertThat(exports.made).allSatisfy(mask -> assertThat(mask.pieces(1)).hasSize(2).allMatch(area -> area > 1000));
+        assertThat(exports.made)
+                .allSatisfy(mask -> assertThat(mask.pieces(1)).hasSize(2).allMatch(area -> area > 1000));
     }
 
     @Test
@@ -100,8 +107,10 @@ class NewMasksTest {
 
         assertThat(exports.made).allSatisfy(mask -> {
             assertThat(mask.size).containsExactly(1, 64, 192);
-            assertThat(IntStream.rangeClosed(1, Phantoms.TEETH)).allMatch(k -> mask.pieces(k).size() == 1);
-            assertThat(IntStream.rangeClosed(1, Phantoms.TEETH).mapToDouble(k -> mask.offset(k)[2])).isSorted();
+            assertThat(IntStream.rangeClosed(1, Phantoms.TEETH))
+                    .allMatch(k -> mask.pieces(k).size() == 1);
+            assertThat(IntStream.rangeClosed(1, Phantoms.TEETH).mapToDouble(k -> mask.offset(k)[2]))
+                    .isSorted();
         });
     }
 
@@ -111,24 +120,46 @@ class NewMasksTest {
 
         ToDoubleFunction<Labels> width = mask -> 2.0 * mask.voxels(1).length / mask.edges(1, 0);
         double area = median(exports.real, mask -> mask.voxels(1).length);
-        assertThat(exports.made).allSatisfy(mask -> {
-            assertThat(mask.pieces(1)).hasSize(1);
-            assertThat(width.applyAsDouble(mask)).isCloseTo(median(exports.real, width), withinPercentage(20));
-            assertThat((double) mask.voxels(1).length).isCloseTo(area, withinPercentage(30));
-        });
+        double real = median(exports.real, width);
+        assertThat(exports.made.stream().map(mask -> mask.pieces(1).size()).distinct())
+                .containsExactly(1);
+        assertThat(exports.made.stream().mapToDouble(width).filter(own -> Math.abs(own / real - 1) > 0.2))
+                .as("widths far from %f", real)
+                .isEmpty();
+        assertThat(exports.made.stream()
+                        .mapToInt(mask -> mask.voxels(1).length)
+                        .filter(own -> Math.abs(own / area - 1) > 0.3))
+                .as("areas far from %f", area)
+                .isEmpty();
     }
 
     private Exports export(Function<SplittableRandom, CaseMask> phantom, int count) {
         SplittableRandom random = new SplittableRandom(1);
-        List<CaseMask> real = Stream.generate(() -> padded(phantom.apply(random))).limit(count).toList();
+        List<CaseMask> real = Stream.generate(() -> padded(phantom.apply(random)))
+                .limit(count)
+                .toList();
         LabelMap first = real.get(0).slice(0);
         boolean isVolume = real.get(0).depth() > 1;
-        List<Integer> labels = IntStream.range(0, first.classes() - (isVolume ? 1 : 0)).boxed().toList();
+        List<Integer> labels =
+                IntStream.range(0, first.classes() - (isVolume ? 1 : 0)).boxed().toList();
         RunSettings run = RunSettings.DEFAULT
                 .with(Map.of("image.size", first.width(), "image.labels", labels))
-                .with(isVolume ? Map.of("image.plane", "AXIAL", "image.spacing", 2.0, "image.sliceSpacing", 3.0, "image.body", true) : Map.of());
+                .with(
+                        isVolume
+                                ? Map.of(
+                                        "image.plane",
+                                        "AXIAL",
+                                        "image.spacing",
+                                        2.0,
+                                        "image.sliceSpacing",
+                                        3.0,
+                                        "image.body",
+                                        true)
+                                : Map.of());
         var model = new FramedMaskModel(real, run, new Seed(1));
-        List<CaseMask> made = IntStream.range(0, NEW).mapToObj(i -> model.sample(i % count, i)).toList();
+        List<CaseMask> made = IntStream.range(0, NEW)
+                .mapToObj(i -> model.sample(i % count, i))
+                .toList();
         Exports exports = new Exports(written(real, run, "real"), written(made, run, "new"));
         assertThat(exports.made).hasSize(NEW);
         return exports;
@@ -144,12 +175,20 @@ class NewMasksTest {
     private List<Labels> written(List<CaseMask> masks, RunSettings run, String name) {
         SyntheticFolder dataset = new SyntheticFolder(folder.resolve(name));
         int count = masks.stream().mapToInt(CaseMask::depth).sum();
-        FloatTensor blank = FloatTensor.generate(i -> -1, 1, run.image().size(), run.image().size());
+        FloatTensor blank =
+                FloatTensor.generate(i -> -1, 1, run.image().size(), run.image().size());
         try (SampleFile samples = new SampleFile(folder, run)) {
             for (CaseMask mask : masks) {
                 for (int z = 0; z < mask.depth(); z++) {
                     var sample = new TrainingSample(blank, run.classLayout().toLabels(mask.slice(z)));
-                    samples.add(SyntheticSample.of(new GeneratorVersion(1, 1), samples.gathered(), count, z, sample, mask.fieldOfView(), TestSamples.ORIGIN));
+                    samples.add(SyntheticSample.of(
+                            new GeneratorVersion(1, 1),
+                            samples.gathered(),
+                            count,
+                            z,
+                            sample,
+                            mask.fieldOfView(),
+                            TestSamples.ORIGIN));
                 }
             }
             dataset.write(samples, run, List.of());
@@ -191,7 +230,11 @@ class NewMasksTest {
 
         static Labels ofPng(Path file) throws IOException {
             Raster raster = ImageIO.read(file.toFile()).getRaster();
-            return new Labels(1, raster.getHeight(), raster.getWidth(), p -> raster.getSample(p % raster.getWidth(), p / raster.getWidth(), 0));
+            return new Labels(
+                    1,
+                    raster.getHeight(),
+                    raster.getWidth(),
+                    p -> raster.getSample(p % raster.getWidth(), p / raster.getWidth(), 0));
         }
 
         /** NIfTI-1 has the lengths from byte 42 on, the bits per voxel at 72 and the offset of the voxels at 108. */
@@ -200,7 +243,11 @@ class NewMasksTest {
                 ByteBuffer bytes = ByteBuffer.wrap(in.readAllBytes()).order(ByteOrder.LITTLE_ENDIAN);
                 assertThat(bytes.getShort(72)).isIn((short) 8, (short) 16);
                 int start = (int) bytes.getFloat(108);
-                return new Labels(bytes.getShort(46), bytes.getShort(44), bytes.getShort(42), p -> bytes.get(start + p * (bytes.getShort(72) / 8)));
+                return new Labels(
+                        bytes.getShort(46),
+                        bytes.getShort(44),
+                        bytes.getShort(42),
+                        p -> bytes.get(start + p * (bytes.getShort(72) / 8)));
             }
         }
 
@@ -216,7 +263,9 @@ class NewMasksTest {
         double[] offset(int k) {
             int[] own = voxels(k);
             int[] first = voxels(1);
-            return IntStream.range(0, 3).mapToDouble(axis -> mean(own, axis) - mean(first, axis)).toArray();
+            return IntStream.range(0, 3)
+                    .mapToDouble(axis -> mean(own, axis) - mean(first, axis))
+                    .toArray();
         }
 
         private double mean(int[] voxels, int axis) {
@@ -241,7 +290,8 @@ class NewMasksTest {
                 for (int i = 0; i < piece.size(); i++) {
                     int[] at = position(piece.get(i));
                     for (int step = 0; step < 27; step++) {
-                        int next = (clamped(at, 0, step / 9) * size[1] + clamped(at, 1, step / 3 % 3)) * size[2] + clamped(at, 2, step % 3);
+                        int next = (clamped(at, 0, step / 9) * size[1] + clamped(at, 1, step / 3 % 3)) * size[2]
+                                + clamped(at, 2, step % 3);
                         if (remaining.get(next)) {
                             remaining.clear(next);
                             piece.add(next);

@@ -234,6 +234,7 @@ final class Atlas {
         float[][] velocity = new float[3][grid.cells];
         for (int axis = isVolume ? 0 : 1; axis < 3; axis++) {
             grid.smooth(noise[axis], 1);
+            removeTrend(noise[axis], axis);
             for (int cell = 0; cell < grid.cells; cell++) {
                 double sum = 0;
                 double squares = 0;
@@ -248,6 +249,26 @@ final class Atlas {
             }
         }
         return velocity;
+    }
+
+    /** Removes the shift and the stretch along an axis from a field, because the pose already varies as in the real cases. */
+    private void removeTrend(float[] field, int axis) {
+        double[] offsets = new double[grid.cells];
+        double[] sums = new double[4];
+        grid.forEach((cell, z, y, x) -> {
+            offsets[cell] = mean.offset(axis, axis == 0 ? z : axis == 1 ? y : x);
+            double square = Statistics.square(mean.offset(0, z))
+                    + Statistics.square(mean.offset(1, y))
+                    + Statistics.square(mean.offset(2, x));
+            double weight = Math.max(1e-6, 1 - square / 9);
+            sums[0] += weight * field[cell];
+            sums[1] += weight;
+            sums[2] += weight * field[cell] * offsets[cell];
+            sums[3] += weight * Math.max(1e-6, offsets[cell] * offsets[cell]);
+        });
+        for (int cell = 0; cell < field.length; cell++) {
+            field[cell] -= (float) (sums[0] / sums[1] + offsets[cell] * sums[2] / sums[3]);
+        }
     }
 
     /** The index of the smallest organ at a point, or -1. A gap between organs that touch goes to the nearest. */

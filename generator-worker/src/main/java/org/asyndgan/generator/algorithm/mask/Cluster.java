@@ -13,7 +13,7 @@ import org.asyndgan.base.EvenlySpaced;
 final class Cluster implements Canvas.Shape {
 
     /** The distance between neighbouring cells, in radii. */
-    private static final double DISTANCE = 1.8;
+    private static final double DISTANCE = 2;
 
     private static final int TRIES = 8;
 
@@ -29,7 +29,7 @@ final class Cluster implements Canvas.Shape {
             centres.add(Stream.generate(
                             () -> beside(centres.get(random.nextInt(centres.size())), DISTANCE * radius, random))
                     .limit(TRIES)
-                    .max(Comparator.comparingDouble(at -> Math.min(1.5 * radius, clearance(at))))
+                    .max(Comparator.comparingDouble(at -> Math.min(1.8 * radius, clearance(at))))
                     .orElseThrow());
         }
         double[] back = IntStream.range(0, 3)

@@ -41,6 +41,9 @@ final class Donors {
     /** In a crowd on the background, a piece with more {@linkplain Piece#lobes lobes} is a clump of cells. */
     private static final double CLUMP = 1.8;
 
+    /** Cells that touch share part of their outlines. */
+    private static final double CELLS_PER_LOBE = 1.3;
+
     private static final int MAX_CLUMP = 200;
 
     private final Anatomy anatomy;
@@ -156,7 +159,7 @@ final class Donors {
     }
 
     private Cluster cluster(int template, Piece old, List<Integer> classes, SplittableRandom random) {
-        int count = (int) Math.min(MAX_CLUMP, Math.round(old.lobes()));
+        int count = (int) Math.min(MAX_CLUMP, Math.round(CELLS_PER_LOBE * old.lobes()));
         List<Canvas.Shape> cells = Stream.<Canvas.Shape>generate(() -> blend(template, old, count, classes, random))
                 .limit(count)
                 .toList();
@@ -167,7 +170,7 @@ final class Donors {
     private Blend blend(int template, Piece old, int parts, List<Integer> classes, SplittableRandom random) {
         double volume = (double) old.volume() / parts;
         ToDoubleFunction<Blend.Donor> mismatch = donor -> Statistics.logRatio(donor.volume, volume)
-                + 2 * Statistics.logRatio(donor.lobes, old.lobes() / parts)
+                + 2 * Statistics.logRatio(donor.lobes, Math.max(1, old.lobes() / parts))
                 + (donor.isCut ? 1 : 0)
                 + (donor.index == template ? 100 : 0);
         Map<Integer, Blend.Donor> byCase = new LinkedHashMap<>();

@@ -25,10 +25,13 @@ import org.asyndgan.base.EvenlySpaced;
  */
 final class Graft implements Canvas.Shape {
 
-    /** At most this many consecutive points come from one case. */
+    /** After this many consecutive points from one case, the branch is exchanged. */
     private static final int MAX_RUN = 6;
 
     private static final int CANDIDATES = 48;
+
+    /** An exchange that would change the tree's volume by a larger share waits for the next point. */
+    private static final double MAX_LOSS = 0.12;
 
     /** The angles, in radians, by which a branch tries to avoid an obstacle before it ends. */
     private static final double[] DETOURS = {0, 0.4, -0.4, 0.8, -0.8, 1.3, -1.3};
@@ -118,6 +121,9 @@ final class Graft implements Canvas.Shape {
                 best = other;
                 lowest = mismatch;
             }
+        }
+        if (best.equals(child) || Math.abs(best.volume - child.volume) > MAX_LOSS * root.volume) {
+            return new Tip(child, start, turn, MAX_RUN);
         }
         return new Tip(best, start, turn + direction(child.reach) - direction(best.reach), 1);
     }

@@ -71,7 +71,8 @@ public final class MaskMembership {
             attacks.addAll(attack("labels", layout::labelIndexOf, alignment));
             if (layout.hasBody()) {
                 // A body is published upright.
-                attacks.addAll(alignment == Alignment.UPRIGHT ? List.of() : attack("body", k -> Math.min(1, k), alignment));
+                attacks.addAll(
+                        alignment == Alignment.UPRIGHT ? List.of() : attack("body", k -> Math.min(1, k), alignment));
             } else if (classes > 2) {
                 // A labelled head would hide the match of its tumour.
                 int largest = largestClass(classes);
@@ -108,7 +109,8 @@ public final class MaskMembership {
             if (alignment == Alignment.ALIGNED && !own.get(0).isEmpty()) {
                 spanning.add(own.get(0));
             }
-            List<MaskSketch> flips = own.stream().flatMap(sketch -> sketch.flips().stream()).toList();
+            List<MaskSketch> flips =
+                    own.stream().flatMap(sketch -> sketch.flips().stream()).toList();
             all.forEach(one -> one.published.accept(one.sketch.bestDice(flips)));
         }
         for (Matches other : all) {
@@ -175,7 +177,8 @@ public final class MaskMembership {
                 List<CaseMask> masks = site.caseMasks(split, sliceSpacing);
                 List<String> patients = site.casePatients(split, sliceSpacing);
                 for (int i = 0; i < masks.size(); i++) {
-                    candidates.add(new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
+                    candidates.add(
+                            new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
                 }
             }
             return candidates;

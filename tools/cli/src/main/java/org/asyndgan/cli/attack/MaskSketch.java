@@ -63,7 +63,8 @@ final class MaskSketch {
             }
         }
         return new MaskSketch(
-                Arrays.copyOf(bits.toLongArray(), (bits.length() + SIDE * SIDE - 1) / (SIDE * SIDE) * SIDE), slices.length);
+                Arrays.copyOf(bits.toLongArray(), (bits.length() + SIDE * SIDE - 1) / (SIDE * SIDE) * SIDE),
+                slices.length);
     }
 
     /** The voxel of each cell along an axis, or -1 outside the mask. An empty profile stands for the whole axis. */
@@ -103,10 +104,12 @@ final class MaskSketch {
     }
 
     private MaskSketch mirrored(long[] source, boolean vertically, boolean horizontally) {
-        return new MaskSketch(IntStream.range(0, source.length)
-                .mapToLong(y -> source[vertically ? y ^ (SIDE - 1) : y])
-                .map(row -> horizontally ? Long.reverse(row) : row)
-                .toArray(), depth);
+        return new MaskSketch(
+                IntStream.range(0, source.length)
+                        .mapToLong(y -> source[vertically ? y ^ (SIDE - 1) : y])
+                        .map(row -> horizontally ? Long.reverse(row) : row)
+                        .toArray(),
+                depth);
     }
 
     /** The number of cells of all its classes, up to the last slice that has any. */
@@ -121,7 +124,9 @@ final class MaskSketch {
         long[] outside = Arrays.stream(inside).map(row -> ~row).toArray();
         for (int step = 0; step < max; step++) {
             for (int cell = 0; cell < cells; cell++) {
-                distances[cell] = (byte) (distances[cell] + ((outside[cell / SIDE] >>> cell) & 1) - ((inside[cell / SIDE] >>> cell) & 1));
+                distances[cell] = (byte) (distances[cell]
+                        + ((outside[cell / SIDE] >>> cell) & 1)
+                        - ((inside[cell / SIDE] >>> cell) & 1));
             }
             inside = eroded(inside);
             outside = eroded(outside);
@@ -133,7 +138,9 @@ final class MaskSketch {
         long[] eroded = new long[bits.length];
         for (int y = 0; y < bits.length; y++) {
             int z = y / SIDE % depth;
-            eroded[y] = bits[y] & (bits[y] >> 1) & ((bits[y] << 1) | 1)
+            eroded[y] = bits[y]
+                    & (bits[y] >> 1)
+                    & ((bits[y] << 1) | 1)
                     & bits[y % SIDE == 0 ? y : y - 1]
                     & bits[y % SIDE == SIDE - 1 ? y : y + 1]
                     & bits[z == 0 ? y : y - SIDE]

@@ -32,12 +32,20 @@ final class MaskSpan {
     MaskSpan(List<MaskSketch> published) {
         this.reference = published.get(0);
         this.length = published.stream().mapToInt(MaskSketch::cells).max().orElseThrow();
-        List<byte[]> maps = EvenlySpaced.of(published, MAX_MASKS).stream().map(this::distances).toList();
+        List<byte[]> maps = EvenlySpaced.of(published, MAX_MASKS).stream()
+                .map(this::distances)
+                .toList();
         int[] sums = new int[length];
         maps.forEach(map -> Arrays.setAll(sums, cell -> sums[cell] + map[cell]));
-        List<Integer> near = IntStream.range(0, length).filter(cell -> Math.abs(sums[cell]) < NEAR * maps.size()).boxed().toList();
-        this.cells = EvenlySpaced.of(near, MAX_CELLS).stream().mapToInt(cell -> cell).toArray();
-        this.mean = IntStream.of(cells).mapToDouble(cell -> (double) sums[cell] / maps.size()).toArray();
+        List<Integer> near = IntStream.range(0, length)
+                .filter(cell -> Math.abs(sums[cell]) < NEAR * maps.size())
+                .boxed()
+                .toList();
+        this.cells =
+                EvenlySpaced.of(near, MAX_CELLS).stream().mapToInt(cell -> cell).toArray();
+        this.mean = IntStream.of(cells)
+                .mapToDouble(cell -> (double) sums[cell] / maps.size())
+                .toArray();
         for (byte[] map : maps) {
             double[] rest = unexplained(deviation(map));
             double norm = Math.sqrt(dot(rest, rest));
@@ -56,12 +64,15 @@ final class MaskSpan {
 
     /** The data set's masks are flipped at random, so each is first turned like the reference. */
     private byte[] distances(MaskSketch mask) {
-        MaskSketch turned = Collections.max(mask.flips(), Comparator.comparingDouble(flip -> flip.bestDice(List.of(reference))));
+        MaskSketch turned =
+                Collections.max(mask.flips(), Comparator.comparingDouble(flip -> flip.bestDice(List.of(reference))));
         return turned.signedDistances(length, NEAR + 1);
     }
 
     private double[] deviation(byte[] map) {
-        return IntStream.range(0, cells.length).mapToDouble(i -> map[cells[i]] - mean[i]).toArray();
+        return IntStream.range(0, cells.length)
+                .mapToDouble(i -> map[cells[i]] - mean[i])
+                .toArray();
     }
 
     private double[] unexplained(double[] vector) {

@@ -38,29 +38,41 @@ final class UprightPiece {
         BitSet piece = all.largest();
         double[] spacing = {mask.depth() == 1 ? 0.01 : sliceDistance, 1, 1};
         double[] centre = new double[3];
-        Arrays.setAll(centre, axis -> piece.stream().map(p -> all.coordinate(p, axis)).average().orElse(0));
+        Arrays.setAll(centre, axis -> piece.stream()
+                .map(p -> all.coordinate(p, axis))
+                .average()
+                .orElse(0));
         double[][] covariance = new double[3][3];
         for (int i = 0; i < 9; i++) {
             int row = i / 3;
             int column = i % 3;
             double moment = piece.stream()
-                    .mapToDouble(p -> (all.coordinate(p, row) - centre[row]) * (all.coordinate(p, column) - centre[column]))
+                    .mapToDouble(
+                            p -> (all.coordinate(p, row) - centre[row]) * (all.coordinate(p, column) - centre[column]))
                     .average()
                     .orElse(0);
             covariance[row][column] = (moment + (row == column ? 1.0 / 12 : 0)) * (spacing[row] * spacing[column]);
         }
         var principal = new EigenDecomposition(MatrixUtils.createRealMatrix(covariance));
         double[][] axes = IntStream.range(0, 3)
-                .mapToObj(i -> principal.getEigenvector(i).mapMultiply(EXTENT * Math.sqrt(principal.getRealEigenvalue(i))).toArray())
+                .mapToObj(i -> principal
+                        .getEigenvector(i)
+                        .mapMultiply(EXTENT * Math.sqrt(principal.getRealEigenvalue(i)))
+                        .toArray())
                 .toArray(double[][]::new);
         int depth = mask.depth() == 1 ? 1 : DEPTH;
         int classes = mask.slice(0).classes();
-        return CaseMask.generate(depth, z -> LabelMap.generate(SIDE, SIDE, classes, p -> {
-            int y = p / SIDE;
-            int index = all.index(axis -> (int) Math.round(centre[axis]
-                    + (axes[0][axis] * offset(p % SIDE, SIDE) + axes[1][axis] * offset(y, SIDE) + axes[2][axis] * offset(z, depth)) / spacing[axis]));
-            return index >= 0 && piece.get(index) ? all.labels[index] : 0;
-        }));
+        return CaseMask.generate(
+                depth,
+                z -> LabelMap.generate(SIDE, SIDE, classes, p -> {
+                    int y = p / SIDE;
+                    int index = all.index(axis -> (int) Math.round(centre[axis]
+                            + (axes[0][axis] * offset(p % SIDE, SIDE)
+                                            + axes[1][axis] * offset(y, SIDE)
+                                            + axes[2][axis] * offset(z, depth))
+                                    / spacing[axis]));
+                    return index >= 0 && piece.get(index) ? all.labels[index] : 0;
+                }));
     }
 
     private static double offset(int cell, int cells) {

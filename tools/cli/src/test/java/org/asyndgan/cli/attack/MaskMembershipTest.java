@@ -46,14 +46,15 @@ class MaskMembershipTest {
     @Test
     void findsTurnedLesionsBySettingThemUpright() {
         List<CaseMask> published = IntStream.range(0, MEMBERS)
-                .mapToObj(i -> head(i, 1, 0).map(slice -> LabelMap.generate(SIDE, SIDE, 3, p -> {
-                    // A turn by 45° around the middle.
-                    int down = p / SIDE - SIDE / 2;
-                    int right = p % SIDE - SIDE / 2;
-                    long y = SIDE / 2 + Math.round((down + right) / Math.sqrt(2));
-                    long x = SIDE / 2 + Math.round((right - down) / Math.sqrt(2));
-                    return slice.at(Math.floorMod(y * SIDE + x, SIDE * SIDE));
-                })))
+                .mapToObj(i -> head(i, 1, 0)
+                        .map(slice -> LabelMap.generate(SIDE, SIDE, 3, p -> {
+                            // A turn by 45° around the middle.
+                            int down = p / SIDE - SIDE / 2;
+                            int right = p % SIDE - SIDE / 2;
+                            long y = SIDE / 2 + Math.round((down + right) / Math.sqrt(2));
+                            long x = SIDE / 2 + Math.round((right - down) / Math.sqrt(2));
+                            return slice.at(Math.floorMod(y * SIDE + x, SIDE * SIDE));
+                        })))
                 .toList();
 
         Map<String, Double> aucs = attack(published);
@@ -64,7 +65,8 @@ class MaskMembershipTest {
 
     @Test
     void findsMembersInTheSpanOfThePublishedMasks() {
-        Map<String, Double> aucs = attack(IntStream.range(0, 20).mapToObj(i -> head(i, 3, 0)).toList());
+        Map<String, Double> aucs =
+                attack(IntStream.range(0, 20).mapToObj(i -> head(i, 3, 0)).toList());
 
         assertThat(aucs.get("body, aligned: span")).isEqualTo(1);
     }

@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 /** The entry point of {@code asyndgan experiment}, {@code gaussians}, {@code memorisation} and {@code linkage}. */
 @Command(
         name = "asyndgan",
-        subcommands = {ExperimentCommand.class, GaussiansCommand.class, MemorisationCommand.class, LinkageCommand.class})
+        subcommands = {ExperimentCommand.class, GaussiansCommand.class, MemorisationCommand.class, LinkageCommand.class
+        })
 public final class Experiments {
 
     public static void main(String[] arguments) {

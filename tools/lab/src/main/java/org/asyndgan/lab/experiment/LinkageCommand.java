@@ -58,9 +58,11 @@ public final class LinkageCommand implements Runnable {
     private int masksPerCase = 4;
 
     @Mixin
-    private final RunFlags flags = new RunFlags(RunSettings.DEFAULT, RunSettings.DEFAULT.values().keySet().stream()
-                    .filter(path -> !path.matches("seed|image\\..*|generator\\.organs"))
-                    .toArray(String[]::new))
+    private final RunFlags flags = new RunFlags(
+                    RunSettings.DEFAULT,
+                    RunSettings.DEFAULT.values().keySet().stream()
+                            .filter(path -> !path.matches("seed|image\\..*|generator\\.organs"))
+                            .toArray(String[]::new))
             .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new));
 
     @Override
@@ -76,31 +78,47 @@ public final class LinkageCommand implements Runnable {
         RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), /* isPrivate= */ false);
         List<Candidate> cases = new ArrayList<>();
         for (SiteFolder site : folder.sites()) {
-            cases.addAll(Candidate.allOf(SiteDataset.load(site, run.classTable(), run.dataset()), run.image().sliceSpacing()));
+            cases.addAll(Candidate.allOf(
+                    SiteDataset.load(site, run.classTable(), run.dataset()),
+                    run.image().sliceSpacing()));
         }
-        List<String> patients = cases.stream().map(Candidate::patient).distinct().toList();
+        List<String> patients =
+                cases.stream().map(Candidate::patient).distinct().toList();
         if (patients.size() < MIN_PATIENTS) {
-            throw new IllegalArgumentException(data + " has " + patients.size() + " patients, but five splits need " + MIN_PATIENTS + "; pass more sites");
+            throw new IllegalArgumentException(data + " has " + patients.size() + " patients, but five splits need "
+                    + MIN_PATIENTS + "; pass more sites");
         }
-        out.println(patients.size() + " patients. " + Anatomy.describe(run, cases.stream().map(Candidate::mask).toList()));
+        out.println(patients.size() + " patients. "
+                + Anatomy.describe(run, cases.stream().map(Candidate::mask).toList()));
         int[] order = new Seed(run.seed()).permutation(patients.size());
         Map<String, DoubleSummaryStatistics> aucs = new LinkedHashMap<>();
         for (int split = 0; split < SPLITS; split++) {
             int heldOut = split;
             List<Candidate> candidates = cases.stream()
-                    .map(one -> new Candidate(one.patient(), order[patients.indexOf(one.patient())] % SPLITS != heldOut, one.mask()))
+                    .map(one -> new Candidate(
+                            one.patient(), order[patients.indexOf(one.patient())] % SPLITS != heldOut, one.mask()))
                     .toList();
             for (Attack attack : attack(run, candidates)) {
-                aucs.computeIfAbsent(attack.name(), unused -> new DoubleSummaryStatistics()).accept(attack.auc().value());
+                aucs.computeIfAbsent(attack.name(), unused -> new DoubleSummaryStatistics())
+                        .accept(attack.auc().value());
             }
         }
         out.println("| attack | mean AUC | range | splits |\n| --- | --- | --- | --- |");
         aucs.forEach((name, auc) -> out.printf(
-                Locale.ROOT, "| %s | %.2f | %.2f to %.2f | %d |%n", name, auc.getAverage(), auc.getMin(), auc.getMax(), auc.getCount()));
+                Locale.ROOT,
+                "| %s | %.2f | %.2f to %.2f | %d |%n",
+                name,
+                auc.getAverage(),
+                auc.getMin(),
+                auc.getMax(),
+                auc.getCount()));
     }
 
     private List<Attack> attack(RunSettings run, List<Candidate> candidates) {
-        List<CaseMask> members = candidates.stream().filter(Candidate::isMember).map(Candidate::mask).toList();
+        List<CaseMask> members = candidates.stream()
+                .filter(Candidate::isMember)
+                .map(Candidate::mask)
+                .toList();
         var model = new FramedMaskModel(members, run, new Seed(run.seed()));
         List<CaseMask> published = IntStream.range(0, masksPerCase * members.size())
                 .mapToObj(number -> model.sample(number % members.size(), number))
