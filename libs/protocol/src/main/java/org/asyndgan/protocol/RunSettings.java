@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -88,11 +90,6 @@ public record RunSettings(
                 draft.steps() < steps,
                 "draft.steps " + draft.steps() + " leaves none of the " + steps
                         + " steps for the refiner; lower it or raise steps");
-        require(
-                generator.organs().stream()
-                        .allMatch(value -> value == 0 || image.labels().indexOf(value) > 0),
-                "generator.organs " + generator.organs() + " has a value that is not among the labels " + image.labels()
-                        + "; give the organs' label values, or 0 for none");
         requireRange("batchSize", batchSize, 1, 4096);
         requireRate("learningRate", learningRate);
         requireRange("quorum", quorum, 0, 10_000);
@@ -117,6 +114,27 @@ public record RunSettings(
     /** Returns the unvalidated settings in a JSON object, by path. */
     public static Map<String, Object> valuesIn(String json) {
         return RunJson.parse(json);
+    }
+
+    /**
+     * The classes that {@code generator.organs} names; empty if the organs are to be found from the masks.
+     *
+     * @throws IllegalArgumentException if a value is not a label. The constructor cannot check this, because flags are
+     *     applied before the data's labels are known
+     */
+    public Optional<Set<Integer>> organClasses() {
+        Set<Integer> classes = new TreeSet<>();
+        for (int value : generator.organs()) {
+            int index = image.labels().indexOf(value);
+            require(
+                    value == 0 || index > 0,
+                    "generator.organs has the value " + value + ", which is not among the labels " + image.labels()
+                            + "; give the organs' label values, or 0 for none");
+            if (index > 0) {
+                classes.add(classLayout().classOf(index));
+            }
+        }
+        return generator.organs().isEmpty() ? Optional.empty() : Optional.of(classes);
     }
 
     /** All settings as indented JSON; equal settings give equal text. */

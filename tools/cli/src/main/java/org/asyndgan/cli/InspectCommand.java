@@ -15,6 +15,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.ProfileFile;
+import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.RunSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,7 +95,7 @@ public final class InspectCommand implements Callable<Integer> {
         }
         try {
             List<CaseMask> masks = ContactSheet.write(sheet, folder, run);
-            if (!masks.isEmpty()) {
+            if (masks.size() >= SiteProfile.MIN_PATIENTS) {
                 out.println(Anatomy.describe(run, masks));
             }
         } catch (UncheckedIOException e) {

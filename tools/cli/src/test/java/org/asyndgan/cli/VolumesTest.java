@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.plan.LocalData;
@@ -91,6 +92,27 @@ class VolumesTest {
         assertThat(run.image().classNames()).containsExactly("background", "liver");
         assertThat(run.image().spacing()).isEqualTo(1);
         assertThat(run.image().sliceSpacing()).isEqualTo(5);
+    }
+
+    @Test
+    void inspectPrintsTheOrgansAndAcceptsACorrection() throws IOException {
+        for (String part : List.of("imagesTr", "labelsTr")) {
+            try (Stream<Path> files = Files.list(data.resolve(part))) {
+                Path file = files.findFirst().orElseThrow();
+                for (int i = 0; i < 4; i++) {
+                    Files.copy(file, file.resolveSibling("copy" + i + file.getFileName()));
+                }
+            }
+        }
+        String sheet = "--sheet=" + folder.resolve("sheet.png");
+
+        assertThat(inspect()).contains("Organs in new masks: liver;");
+        assertThat(succeed("inspect", "--data=" + data, sheet, "--generator-organs=0"))
+                .contains("Organs in new masks: none; placed one by one: liver");
+        assertThat(succeed("inspect", "--data=" + data, sheet, "--generator-organs=1"))
+                .contains("Organs in new masks: liver;");
+        assertThat(refusal("inspect", "--data=" + data, sheet, "--generator-organs=7"))
+                .contains("generator.organs has the value 7");
     }
 
     @Test

@@ -89,7 +89,7 @@ public final class Anatomy {
      * @param cases one or more masks at the run's scale
      */
     public static String describe(RunSettings run, List<CaseMask> cases) {
-        Anatomy anatomy = new Anatomy(cases, run.image().body(), givenOrgans(run));
+        Anatomy anatomy = new Anatomy(cases, run.image().body(), run.organClasses());
         Function<IntPredicate, String> names = isListed -> {
             String list =
                     anatomy.labelled().filter(isListed).mapToObj(run::className).collect(Collectors.joining(", "));
@@ -98,16 +98,6 @@ public final class Anatomy {
         return "Organs in new masks: " + names.apply(anatomy::isOrgan) + "; placed one by one: "
                 + names.apply(anatomy::isLoose)
                 + ". To correct this, give the organs' label values, or 0 for none, with --generator-organs.";
-    }
-
-    /** The classes of the run's setting {@code generator.organs}, unless it is empty. */
-    static Optional<Set<Integer>> givenOrgans(RunSettings run) {
-        List<Integer> values = run.generator().organs();
-        Set<Integer> organs = values.stream()
-                .filter(value -> value != 0)
-                .map(value -> run.classLayout().classOf(run.image().labels().indexOf(value)))
-                .collect(Collectors.toSet());
-        return values.isEmpty() ? Optional.empty() : Optional.of(organs);
     }
 
     private Survey survey(Voxels mask) {

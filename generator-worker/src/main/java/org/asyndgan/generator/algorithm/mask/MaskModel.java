@@ -68,7 +68,7 @@ public final class MaskModel {
 
     /** Learns from real masks at a run's scale, with the organs that its setting {@code generator.organs} names, if any. */
     public MaskModel(List<CaseMask> cases, RunSettings run, Seed seed) {
-        this(cases, run.sliceDistance(), run.image().body(), Anatomy.givenOrgans(run), seed);
+        this(cases, run.sliceDistance(), run.image().body(), run.organClasses(), seed);
     }
 
     private MaskModel(

@@ -81,7 +81,8 @@ class MaskModelTest {
                 .contains(": head, rim; placed one by one: core.");
         assertThat(Anatomy.describe(run.with("generator.organs", List.of(0)), cases(HEADS)))
                 .contains(": none; placed one by one: head, rim, core.");
-        assertThatThrownBy(() -> run.with("generator.organs", List.of(4))).hasMessageContaining("generator.organs [4]");
+        assertThatThrownBy(run.with("generator.organs", List.of(4))::organClasses)
+                .hasMessageContaining("the value 4");
     }
 
     @Test

@@ -65,7 +65,10 @@ public final class DataSettings {
         } else {
             settings.chooseForPictures(data.grid(), isPrivate);
         }
-        return run.with(settings.chosen);
+        RunSettings suited = run.with(settings.chosen);
+        // Fails for an unknown label now, rather than when the masks have arrived.
+        suited.organClasses();
+        return suited;
     }
 
     /** The only rule of precedence: the user's settings override the data's, which override the defaults. */

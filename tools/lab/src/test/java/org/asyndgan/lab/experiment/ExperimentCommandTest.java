@@ -117,6 +117,20 @@ class ExperimentCommandTest {
     }
 
     @Test
+    void linkageAveragesEachAttackOverFiveSplits() {
+        var out = new StringWriter();
+        String[] arguments = {"linkage", "--data=../../samples/nuclei/tissue", "--masks-per-case=1", "--image-size=32"};
+
+        assertThat(Experiments.commandLine().setOut(new PrintWriter(out, true)).execute(arguments))
+                .isZero();
+
+        assertThat(out.toString())
+                .contains("Organs in new masks: none;")
+                .containsPattern("labels, aligned: span \\| 0\\.\\d\\d \\|.*\\| 5 \\|")
+                .contains("labels, upright: best");
+    }
+
+    @Test
     void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes() {
         var out = new StringWriter();
         String[] tiny = {
