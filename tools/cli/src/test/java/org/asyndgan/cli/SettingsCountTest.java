@@ -31,8 +31,8 @@ class SettingsCountTest {
             "tensorboard");
 
     @Test
-    void aRunHas50() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(50);
+    void aRunHas51() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(51);
     }
 
     /** A name that several parties have, such as labelMap, counts once. */

@@ -51,7 +51,7 @@ final class Atlas {
     private final Pose mean;
     private final List<Trend> centres = new ArrayList<>();
     private final List<Trend> spreads = new ArrayList<>();
-    private final Grid grid;
+    private final Lattice grid;
     private final float[][][] velocities;
 
     /** The organs that at least two members have, smallest first. */
@@ -96,7 +96,7 @@ final class Atlas {
     }
 
     /** A grid that holds the middle member's map on each side, with a margin. */
-    private Grid gridAround(List<Member> members, int k, int maxCells) {
+    private Lattice gridAround(List<Member> members, int k, int maxCells) {
         double[] min = {0, 0, 0};
         double[] max = {1, 0, 0};
         IntStream.range(isVolume ? 0 : 1, 3).forEach(axis -> {
@@ -109,12 +109,12 @@ final class Atlas {
             min[axis] = Math.floor(start - (end - start) / 12);
             max[axis] = Math.ceil(end + (end - start) / 12);
         });
-        return Grid.over(min, max, spacing, maxCells);
+        return Lattice.over(min, max, spacing, maxCells);
     }
 
     /** Averages the registered maps of a class. The outline is moved to the mean volume, because averaging shrinks it. */
     private DistanceMap average(List<Member> members, float[][][] moves, int k) {
-        Grid box = gridAround(members, k, detail.mapCells(classes.length));
+        Lattice box = gridAround(members, k, detail.mapCells(classes.length));
         float[] values = new float[box.cells];
         float[] total = new float[box.cells];
         float[] inside = new float[box.cells];
@@ -147,7 +147,7 @@ final class Atlas {
     }
 
     /** Shifts distances so that this many cells are inside. They are sampled between the centres too, as in a new mask. */
-    private DistanceMap withVolume(Grid box, float[] values, int cells) {
+    private DistanceMap withVolume(Lattice box, float[] values, int cells) {
         float[] sorted = new float[box.cells];
         SplittableRandom random = new SplittableRandom(0);
         IntToDoubleFunction jitter = axis -> (random.nextDouble() - 0.5) * box.step(axis);
@@ -225,7 +225,7 @@ final class Atlas {
     }
 
     private float[][] inverseVelocity(double[] weights, SplittableRandom random) {
-        Grid coarse = grid.coarsened(Math.max(grid.size(1), grid.size(2)) / 6.0);
+        Lattice coarse = grid.coarsened(Math.max(grid.size(1), grid.size(2)) / 6.0);
         float[][] knots = new float[3][coarse.cells];
         for (int i = 0; i < 3 * coarse.cells; i++) {
             knots[i % 3][i / 3] = (float) Statistics.normal(random);

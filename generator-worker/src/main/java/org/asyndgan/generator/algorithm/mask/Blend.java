@@ -49,7 +49,7 @@ final class Blend implements Canvas.Shape {
     private final List<Layer> layers = new ArrayList<>();
     private final int volume;
     private final Axes axes;
-    private final Grid grid;
+    private final Lattice grid;
     private final List<double[]> probes = new ArrayList<>();
 
     /**
@@ -71,7 +71,7 @@ final class Blend implements Canvas.Shape {
         Arrays.setAll(cells, axis ->
                 (int) Math.min(isVolume ? VOLUME_SIDE : PICTURE_SIDE, 2.5 * REACH * size.spread(axis) + 3));
         cells[0] = isVolume ? cells[0] : 1;
-        this.grid = new Grid(new double[] {-REACH, -REACH, -REACH}, new double[] {REACH, REACH, REACH}, cells);
+        this.grid = new Lattice(new double[] {-REACH, -REACH, -REACH}, new double[] {REACH, REACH, REACH}, cells);
         Seed mirrors = new Seed(random.nextLong());
         int remaining = volume;
         for (Part part : parts) {

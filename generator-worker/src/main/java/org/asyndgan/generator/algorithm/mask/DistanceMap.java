@@ -13,7 +13,7 @@ final class DistanceMap {
 
     private static final float FAR = 1e9f;
 
-    final Grid grid;
+    final Lattice grid;
     private final float[] values;
     private final double[] spacing;
 
@@ -23,7 +23,7 @@ final class DistanceMap {
     private final double[] max = new double[3];
 
     /** Adopts the values; {@code spacing} is the size of a voxel in their unit. */
-    DistanceMap(Grid grid, float[] values, double[] spacing) {
+    DistanceMap(Lattice grid, float[] values, double[] spacing) {
         this.grid = grid;
         this.values = values;
         this.spacing = spacing;
@@ -54,7 +54,7 @@ final class DistanceMap {
             min[axis] = Math.max(0, extent.min(axis) - margin);
             max[axis] = Math.min(mask.length(axis), extent.min(axis) + extent.length(axis) + margin);
         }
-        Grid grid = Grid.over(min, max, spacing, maxCells);
+        Lattice grid = Lattice.over(min, max, spacing, maxCells);
         float[] toInside = new float[grid.cells];
         float[] toOutside = new float[grid.cells];
         // A shape that fills the grid has no outline to measure from.
@@ -75,7 +75,7 @@ final class DistanceMap {
     }
 
     /** One axis of the squared Euclidean distance transform: d(i) = min over j of f(j) + (step · (i - j))². */
-    private static void transform(float[] squares, Grid grid, int axis, double step) {
+    private static void transform(float[] squares, Lattice grid, int axis, double step) {
         int stride = grid.stride(axis);
         float[] line = new float[grid.size(axis)];
         float unit = (float) (step * step);

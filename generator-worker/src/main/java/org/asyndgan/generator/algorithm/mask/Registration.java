@@ -26,7 +26,7 @@ final class Registration {
     /** Further classes share a channel with another. */
     private static final int MAX_CHANNELS = 16;
 
-    private final Grid grid;
+    private final Lattice grid;
     private final double[] spacing;
     private final List<Atlas.Member> members;
     private final Pose mean;
@@ -35,7 +35,7 @@ final class Registration {
     /** The distances [member][channel][cell] after aligning the poses; a channel that a member lacks is empty. */
     private final float[][][] distances;
 
-    private Registration(Grid grid, double[] spacing, List<Atlas.Member> members, Pose mean, int[] classes) {
+    private Registration(Lattice grid, double[] spacing, List<Atlas.Member> members, Pose mean, int[] classes) {
         this.grid = grid;
         this.spacing = spacing;
         this.members = members;
@@ -46,11 +46,12 @@ final class Registration {
     }
 
     /** Returns each member's velocity on the grid, which is in the coordinates of the mean pose. */
-    static float[][][] velocities(Grid grid, double[] spacing, List<Atlas.Member> members, Pose mean, int[] classes) {
-        Grid previous = grid.coarsened(LEVELS[0][0]);
+    static float[][][] velocities(
+            Lattice grid, double[] spacing, List<Atlas.Member> members, Pose mean, int[] classes) {
+        Lattice previous = grid.coarsened(LEVELS[0][0]);
         float[][][] velocities = new float[members.size()][3][previous.cells];
         for (int[] level : LEVELS) {
-            Grid current = grid.coarsened(level[0]);
+            Lattice current = grid.coarsened(level[0]);
             for (int i = 0; i < velocities.length; i++) {
                 velocities[i] = current.resampled(velocities[i], previous);
             }
@@ -64,7 +65,7 @@ final class Registration {
     }
 
     /** Integrates a velocity by scaling and squaring. The displacement does not fold, and that of -v undoes it. */
-    static float[][] flow(Grid grid, float[][] velocity) {
+    static float[][] flow(Lattice grid, float[][] velocity) {
         float[][] move = new float[3][grid.cells];
         for (int axis = 0; axis < 3; axis++) {
             addScaled(move[axis], velocity[axis], 1f / (1 << SQUARINGS));

@@ -3,7 +3,7 @@ package org.asyndgan.generator.algorithm.mask;
 import java.util.Arrays;
 
 /** A regular grid over a box, in voxel coordinates. A field on it is an array with one value per cell. Immutable. */
-final class Grid {
+final class Lattice {
 
     final int cells;
     private final int[] size;
@@ -11,7 +11,7 @@ final class Grid {
     private final double[] step = new double[3];
     private final double[] density = new double[3];
 
-    Grid(double[] min, double[] max, int[] size) {
+    Lattice(double[] min, double[] max, int[] size) {
         this.min = min.clone();
         this.size = size.clone();
         this.cells = size[0] * size[1] * size[2];
@@ -20,7 +20,7 @@ final class Grid {
     }
 
     /** The finest grid of at most {@code maxCells} cells that are near cubes at this spacing, or else single voxels. */
-    static Grid over(double[] min, double[] max, double[] spacing, int maxCells) {
+    static Lattice over(double[] min, double[] max, double[] spacing, int maxCells) {
         int[] size = new int[3];
         double side = Math.min(spacing[0], spacing[1]);
         do {
@@ -29,16 +29,16 @@ final class Grid {
             }
             side *= 1.05;
         } while ((long) size[0] * size[1] * size[2] > maxCells);
-        return new Grid(min, max, size);
+        return new Lattice(min, max, size);
     }
 
     /** A grid over the same box with fewer cells, but at least three per axis if this one has them. */
-    Grid coarsened(double factor) {
+    Lattice coarsened(double factor) {
         int[] fewer = new int[3];
         double[] max = new double[3];
         Arrays.setAll(fewer, axis -> Math.min(size[axis], Math.max(3, (int) Math.round(size[axis] / factor))));
         Arrays.setAll(max, this::max);
-        return new Grid(min, max, fewer);
+        return new Lattice(min, max, fewer);
     }
 
     int size(int axis) {
@@ -94,7 +94,7 @@ final class Grid {
         float slice = clamped(0, z);
         float row = clamped(1, y);
         float column = clamped(2, x);
-        int cell = ((int) slice * size[1] + (int) row) * size[2] + (int) column;
+        int cell = (((int) slice) * size[1] + (int) row) * size[2] + (int) column;
         float deep = slice - (int) slice;
         float down = row - (int) row;
         float right = column - (int) column;
@@ -107,7 +107,7 @@ final class Grid {
         float slice = clamped(0, z);
         float row = clamped(1, y);
         float column = clamped(2, x);
-        int cell = ((int) slice * size[1] + (int) row) * size[2] + (int) column;
+        int cell = (((int) slice) * size[1] + (int) row) * size[2] + (int) column;
         return interpolate(field, cell, slice - (int) slice, row - (int) row, column - (int) column);
     }
 
@@ -130,7 +130,7 @@ final class Grid {
     }
 
     /** Interpolates fields of another grid at this grid's cells. */
-    float[][] resampled(float[][] fields, Grid from) {
+    float[][] resampled(float[][] fields, Lattice from) {
         float[][] result = new float[fields.length][cells];
         for (int i = 0; i < fields.length; i++) {
             float[] source = fields[i];
