@@ -111,7 +111,8 @@ final class Branch {
                             square += Statistics.square(
                                     (mask.coordinate(p, axis) - mask.coordinate(visit.voxel, axis)) * spacing[axis]);
                         }
-                        queue.add(new Visit(p, visit.voxel, visit.distance + Math.sqrt(square)));
+                        queue.add(new Visit(
+                                /* voxel= */ p, /* previous= */ visit.voxel, visit.distance + Math.sqrt(square)));
                     }
                 });
             }

@@ -201,6 +201,26 @@ class MaskModelTest {
         assertThat(counts.getMax()).isGreaterThan(16);
     }
 
+    /** A ragged cell has a longer outline than a smooth one of its area. */
+    @Test
+    void keepsCellsAsSmoothAsRealOnes() {
+        List<LabelMap> real = masks(random -> {
+                    List<Ellipse> all = IntStream.range(0, 9)
+                            .filter(i -> random.nextInt(3) > 0)
+                            .mapToObj(i -> Ellipse.sample(8 + i / 3 * 16, 8 + i % 3 * 16, 3.5, 3.5, random))
+                            .toList();
+                    return LabelMap.generate(
+                            SIDE, SIDE, 2, p -> all.stream().anyMatch(cell -> cell.distance(p) < 1) ? 1 : 0);
+                })
+                .subList(0, 20);
+
+        List<LabelMap> made = mix(real, false);
+
+        assertThat(Anatomy.describe(RunSettings.DEFAULT, cases(real))).contains("masks: none");
+        assertThat(contacts(made, 1, 0) / (made.size() * area(made, 1)))
+                .isCloseTo(contacts(real, 1, 0) / (real.size() * area(real, 1)), withinPercentage(5));
+    }
+
     @Test
     void keepsTheClassesOfTheTemplate() {
         List<LabelMap> masks = new ArrayList<>(HEADS);
