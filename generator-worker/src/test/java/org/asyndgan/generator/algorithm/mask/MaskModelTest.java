@@ -268,8 +268,11 @@ class MaskModelTest {
                     SIDE, SIDE, 10, p -> organ.distance(p) < 1 ? 1 + p / SIDE / 16 * 3 + p % SIDE / 16 : 0);
         });
 
-        assertThat(sample(cases(parcels), 1))
-                .allMatch(mask -> mask.foregroundClasses().cardinality() == 9);
+        List<CaseMask> made = sample(cases(parcels), 1);
+
+        assertThat(made).map(MaskMeasures::new).allMatch(mask -> IntStream.range(1, 10)
+                .allMatch(k -> mask.pieces(k).count() == 1));
+        assertSimilarAreas(made, cases(parcels));
     }
 
     @Test
@@ -286,11 +289,13 @@ class MaskModelTest {
                         }));
             });
 
-            assertThat(sample(hearts, 6))
-                    .map(MaskMeasures::new)
-                    .filteredOn(heart ->
-                            heart.contact(3, 0) < 0.03 && heart.pieces(3).count() == 1)
-                    .hasSizeGreaterThan(5 * hearts.size());
+            List<CaseMask> made = sample(hearts, 6);
+
+            assertThat(made).map(MaskMeasures::new).allSatisfy(heart -> {
+                assertThat(heart.contact(3, 0) + heart.contact(3, 1)).isLessThan(0.03);
+                assertThat(IntStream.of(1, 2, 3)).allMatch(k -> heart.pieces(k).count() == 1);
+            });
+            assertSimilarAreas(made, hearts);
         }
     }
 
@@ -444,6 +449,18 @@ class MaskModelTest {
     private static List<CaseMask> sample(List<CaseMask> real, double sliceDistance) {
         MaskModel model = new MaskModel(real, sliceDistance, false, SEED);
         return IntStream.range(0, real.size()).mapToObj(i -> model.sample(i, i)).toList();
+    }
+
+    private static void assertSimilarAreas(List<CaseMask> made, List<CaseMask> real) {
+        real.get(0).foregroundClasses().stream()
+                .forEach(k -> assertThat(areaPerSlice(made, k)).isCloseTo(areaPerSlice(real, k), withinPercentage(20)));
+    }
+
+    private static double areaPerSlice(List<CaseMask> masks, int k) {
+        return masks.stream()
+                .mapToDouble(mask -> (double) new MaskMeasures(mask).volume(k) / mask.depth())
+                .average()
+                .orElseThrow();
     }
 
     private static List<CaseMask> cases(List<LabelMap> pictures) {

@@ -145,7 +145,9 @@ class LoopsIT {
     }
 
     private void startGenerator() {
-        generator = CentralGenerator.of(SETTINGS, run.open(CentralGenerator.network(SETTINGS)));
+        // The sites have too few patients for new masks.
+        generator = CentralGenerator.of(
+                SETTINGS.with("generator.realMasks", true), run.open(CentralGenerator.network(SETTINGS)));
         loop = new GeneratorLoop(
                 generator, SITES, List.of(), run.generator(), snapshots("generator"), () -> 0, GeneratorObserver.NONE);
         loop.recover();
