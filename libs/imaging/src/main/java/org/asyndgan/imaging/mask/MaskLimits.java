@@ -117,13 +117,17 @@ public record MaskLimits(List<OfClass> classes) {
             List<Integer> alwaysTouched) {
 
         private void addShapeFaults(MaskMeasures mask, MaskMeasures template, String name, List<Fault> faults) {
-            volume.check(mask.volume(index), name + " has an unusual number of voxels", "%.0f", faults);
+            volume.check((double) mask.volume(index), name + " has an unusual number of voxels", "%.0f", faults);
             thickness.check(mask.thickness(index), name + " has an unusual thickness in pixels", "%.1f", faults);
             Range allowed = template.has(index)
-                    ? pieces.including(template.pieces(index).count())
+                    ? pieces.including((double) template.pieces(index).count())
                     : pieces;
             new Range(Math.ceil(allowed.min / MARGIN), Math.floor(allowed.max * MARGIN))
-                    .check(mask.pieces(index).count(), name + " has an unusual number of pieces", "%.0f", faults);
+                    .check(
+                            (double) mask.pieces(index).count(),
+                            name + " has an unusual number of pieces",
+                            "%.0f",
+                            faults);
         }
 
         private void addContactFaults(MaskMeasures mask, IntFunction<String> className, List<Fault> faults) {
