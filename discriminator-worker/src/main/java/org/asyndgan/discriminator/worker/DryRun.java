@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.protocol.PatientCount;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import jakarta.inject.Singleton;
@@ -257,7 +258,8 @@ final class DryRun {
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes()
                         + " classes, and tells the height and width of its image.",
                 body(properties, images) + sliceOrder(properties, run)
-                        + "It would also publish these counts of masks and images, and its state."
+                        + "It would also publish these counts of masks and images, how many patients have each class"
+                        + " (counted up to " + PatientCount.ENOUGH + "), and its state."
                         + (images.dataset().hasPartialLabels()
                                 ? " Its masks tell which classes and slices are not annotated. They and its gradients, which are zero there, also give the outline of ignored regions."
                                 : "")

@@ -198,7 +198,9 @@ class VolumesTest {
                 "--withhold-slice-order=" + withholds,
                 "--dry-run=" + folder.resolve("leaves"));
 
-        assertThat(text).contains("site mercy would publish 1 mask", "A FACE", "--withhold-body");
+        assertThat(text)
+                .contains("site mercy would publish 1 mask", "A FACE", "--withhold-body")
+                .contains("height and width", "how many patients have each class");
         assertThat(text.contains("SLICE ORDER")).isEqualTo(!withholds);
         assertThat(Files.readString(folder.resolve("leaves/masks.json")))
                 .contains(withholds ? "\"slice\" : null" : "\"spacing\" : 5.0");
