@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -68,7 +69,9 @@ public record Resize(int height, int width) {
             for (int[] run : runs(slices.stream().map(classesOf).toList())) {
                 int middle = (run[0] + run[1]) / 2;
                 ToIntFunction<Integer> distance = z -> Math.abs(chosen.get(z) - middle);
-                List<Integer> nearest = IntStream.range(0, chosen.size())
+                // A replaced slice stays near its place, and a site could make a search of all take hours.
+                int place = (int) ((long) middle * chosen.size() / depth);
+                List<Integer> nearest = IntStream.range(Math.max(0, place - 3), Math.min(chosen.size(), place + 4))
                         .boxed()
                         .sorted(Comparator.comparingInt(distance))
                         .limit(2)
@@ -188,6 +191,44 @@ public record Resize(int height, int width) {
             }
         }
         return LabelMap.adopt(height, width, classes, labels);
+    }
+
+    /** Resizes labels with smooth outlines. An object that this would tear or erase, such as a thin vessel, keeps its nearest pixels. */
+    public LabelMap smoothly(LabelMap labels) {
+        if (labels.height() == height && labels.width() == width) {
+            return labels;
+        }
+        FloatTensor oneHot = labels.oneHot();
+        LabelMap smooth = mostLikely(labels.classes(), k -> oneHot.rows(k, k + 1));
+        IntPredicate isDamaged = damage(labels, smooth);
+        byte[] result = smooth.toArray();
+        Resize back = new Resize(labels.height(), labels.width());
+        for (int p = 0; p < result.length; p++) {
+            int source = back.target(smooth, p);
+            result[p] = isDamaged.test(source) ? (byte) labels.at(source) : result[p];
+        }
+        // Shrinking skips some source pixels, which may be the links of a line.
+        IntStream.range(0, labels.size())
+                .filter(isDamaged)
+                .forEach(p -> result[target(labels, p)] = (byte) labels.at(p));
+        return LabelMap.adopt(height, width, labels.classes(), result);
+    }
+
+    /** Tests whether a source pixel belongs to an object that has become several, or none. */
+    private IntPredicate damage(LabelMap labels, LabelMap resized) {
+        ConnectedComponents objects = new ConnectedComponents(labels);
+        ConnectedComponents parts = new ConnectedComponents(resized);
+        int[] firstPart = new int[objects.count() + 1];
+        boolean[] isTorn = new boolean[firstPart.length];
+        for (int p = 0; p < labels.size(); p++) {
+            int object = objects.at(p);
+            int target = target(labels, p);
+            if (resized.at(target) == labels.at(p)) {
+                firstPart[object] = firstPart[object] == 0 ? parts.at(target) : firstPart[object];
+                isTorn[object] |= firstPart[object] != parts.at(target);
+            }
+        }
+        return p -> objects.at(p) > 0 && (isTorn[objects.at(p)] || firstPart[objects.at(p)] == 0);
     }
 
     private byte[] vote(LabelMap labels) {

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -135,6 +137,32 @@ class ResizeTest {
             assertThat(Resize.slices(
                             slices, 1, 5, z -> BitSet.valueOf(new long[] {z == 5 ? 0b110 : z == 8 ? 0b1010 : 0b10})))
                     .containsExactly(2, 5, 8);
+        }
+
+        @Test
+        @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
+        void thinOutASeriesWithALesionOnEveryOtherSliceQuickly() {
+            List<Integer> slices = IntStream.range(0, 40_000).boxed().toList();
+
+            assertThat(Resize.slices(slices, 1, 2, z -> BitSet.valueOf(new long[] {2 << (z % 2)})))
+                    .hasSize(20_000);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"60", "73", "90", "150"})
+        void keepLinesAndDotsWholeWhenTheyAreSmoothed(int side) {
+            // Two diagonal lines and a row of eight dots, each one pixel wide.
+            LabelMap labels = LabelMap.generate(64, 64, 3, p -> {
+                int y = p / 64;
+                int x = p % 64;
+                return x == y || x == 40 + y * 2 / 3 ? 1 : y == 62 && x < 56 && x % 7 == 0 ? 2 : 0;
+            });
+
+            LabelMap resized = new Resize(side, side).smoothly(labels);
+
+            assertThat(new ConnectedComponents(resized).count()).isEqualTo(10);
+            assertThat(resized.histogram()[1] * 64.0 * 64 / side / side / labels.histogram()[1])
+                    .isBetween(0.8, 1.2);
         }
 
         @Test

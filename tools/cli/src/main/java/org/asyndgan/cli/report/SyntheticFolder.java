@@ -23,7 +23,6 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.RunDisk;
@@ -39,7 +38,6 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
@@ -315,9 +313,7 @@ public record SyntheticFolder(Path path) {
             } else {
                 TrainingSample sample = slices.get(0);
                 Resize size = cases.get(i).size(run);
-                FloatTensor oneHot = sample.labels().oneHot();
-                LabelMap labels = size.mostLikely(oneHot.dim(0), k -> oneHot.rows(k, k + 1));
-                writer.picture(caseName(i), size.of(sample.image()), labels, run.isRgb());
+                writer.picture(caseName(i), size.of(sample.image()), size.smoothly(sample.labels()), run.isRgb());
             }
         }
         return cases.size();
