@@ -49,7 +49,7 @@ final class Canvas {
         double[] best = {};
         double lowest = Double.POSITIVE_INFINITY;
         for (int i = 0; i < PLACEMENTS && lowest > tolerance(old, i); i++) {
-            double[] centre = position(old, usual, 1 + Math.max(0, 3.0 * i / PLACEMENTS - 1.5));
+            double[] centre = position(shape, old, usual, 1 + Math.max(0, 3.0 * i / PLACEMENTS - 1.5));
             double misfit = misfit(shape, centre, old);
             if (misfit < lowest) {
                 lowest = misfit;
@@ -70,7 +70,7 @@ final class Canvas {
         return (old.isEnclosed ? 0 : 0.05) + 0.05 * attempt / PLACEMENTS;
     }
 
-    private double[] position(Piece old, Pose usual, double widening) {
+    private double[] position(Shape shape, Piece old, Pose usual, double widening) {
         Pose host = reference(mask, hosts[old.host]);
         double[] centre = new double[3];
         for (int axis = 0; axis < 3; axis++) {
@@ -82,7 +82,7 @@ final class Canvas {
                     : host.position(axis, usual.position(axis, noise));
             boolean isAtStart = old.cuts.get(2 * axis);
             boolean isAtEnd = old.cuts.get(2 * axis + 1);
-            double inset = 0.8 * old.extent.spread(axis);
+            double inset = shape.inset(old, axis);
             if (mask.length(axis) == 1 || (isAtStart && isAtEnd)) {
                 centre[axis] = mask.length(axis) / 2.0;
             } else if (isAtStart || isAtEnd) {
@@ -138,6 +138,11 @@ final class Canvas {
 
         /** At most {@link #MAX_PROBES} points in it, as offsets from its centre in voxels. */
         List<double[]> probes();
+
+        /** The distance of its centre, in voxels, from an edge that cuts the piece that it replaces. */
+        default double inset(Piece old, int axis) {
+            return 0.8 * old.extent.spread(axis);
+        }
 
         /** Paints it on free voxels, and returns their indices. */
         int[] paint(Voxels mask, double[] centre, IntPredicate isFree);

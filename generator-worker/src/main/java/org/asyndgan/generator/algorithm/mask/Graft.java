@@ -70,6 +70,12 @@ final class Graft implements Canvas.Shape {
         return probes;
     }
 
+    /** A tree has only the volume that the image shows, so nearly all of it must lie inside. */
+    @Override
+    public double inset(Piece old, int axis) {
+        return 0.45 * old.extent.length(axis);
+    }
+
     @Override
     public int[] paint(Voxels mask, double[] centre, IntPredicate isFree) {
         Map<Integer, Integer> painted = new TreeMap<>();

@@ -339,6 +339,26 @@ class MaskModelTest {
     }
 
     @Test
+    void keepsTheLengthOfAVesselThatEntersFromAnEdge() {
+        List<CaseMask> vessels = volumes(random -> {
+            double start = random.nextDouble(12, 36);
+            double slope = random.nextDouble(-0.25, 0.25);
+            int length = random.nextInt(30, 42);
+            return CaseMask.of(LabelMap.generate(SIDE, SIDE, 2, p -> {
+                int row = p / SIDE;
+                return row < length && Math.abs(p % SIDE - start - slope * row) < 1 ? 1 : 0;
+            }));
+        });
+        MaskModel model = new MaskModel(vessels, RunSettings.DEFAULT.with("generator.organs", List.of(0)), SEED);
+
+        List<CaseMask> made = IntStream.range(0, vessels.size())
+                .mapToObj(i -> model.sample(i, i))
+                .toList();
+
+        assertThat(areaPerSlice(made, 1)).isCloseTo(areaPerSlice(vessels, 1), withinPercentage(10));
+    }
+
+    @Test
     void scattersACrowdThroughAVolume() {
         CaseMask cells = CaseMask.generate(
                 24,
