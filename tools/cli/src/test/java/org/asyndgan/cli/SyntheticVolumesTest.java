@@ -15,12 +15,16 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
 import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.generator.algorithm.dataset.FurtherCases;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.generator.algorithm.dataset.MaskProgress;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -32,6 +36,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.segmentation.algorithm.SampleFile;
@@ -198,6 +203,31 @@ class SyntheticVolumesTest {
                         .toList())
                 .hasSize(12)
                 .doesNotContainAnyElementsOf(real);
+    }
+
+    @Test
+    void casesInOneStyleFollowTheMasksOfThatSite() {
+        GeneratorFile file = GeneratorFile.read(generator);
+        int core = run.classes() - 1;
+        List<GeneratorFile.Example> northHasTheCores =
+                new LazyList<>(file.examples().size(), i -> {
+                    GeneratorFile.Example example = file.examples().get(i);
+                    SiteId site = new SiteId(file.masks().get(i).contains(core) ? "north" : "mercy");
+                    return new GeneratorFile.Example(site, example.slices(), example.fieldOfView());
+                });
+        var relabelled = new GeneratorFile(
+                file.run(),
+                file.weights(),
+                file.version(),
+                file.origin(),
+                file.styles(),
+                northHasTheCores,
+                file.limits());
+
+        var further = new FurtherCases(relabelled, Optional.of(file.style("north")), new Seed(1));
+
+        assertThat(further.withNewMasks(4, List.of(), MaskProgress.NONE))
+                .allMatch(one -> one.mask().contains(core));
     }
 
     @Test

@@ -65,15 +65,22 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         return new LazyList<>(count, i -> new Case(masks.get(i), styleOf(chosen.get(i))));
     }
 
-    /** The accepted examples. A style with bodies cannot use those of a style without. */
+    /**
+     * The accepted examples: those of the chosen style if there are any, because a site's draft is best on masks like
+     * its own. A style with bodies cannot use those of a style without.
+     */
     private List<Integer> examples(Predicate<CaseMask> isAccepted) {
         boolean needsBody = style.filter(Style::hasBodies).isPresent();
-        return IntStream.range(0, file.examples().size())
+        List<Integer> accepted = IntStream.range(0, file.examples().size())
                 .filter(i -> !needsBody
                         || file.style(file.examples().get(i).style().slug()).hasBodies())
                 .filter(i -> isAccepted.test(file.masks().get(i)))
                 .boxed()
                 .toList();
+        List<Integer> own = accepted.stream()
+                .filter(i -> styleOf(i).site().equals(file.examples().get(i).style()))
+                .toList();
+        return own.isEmpty() ? accepted : own;
     }
 
     private Style styleOf(int example) {
