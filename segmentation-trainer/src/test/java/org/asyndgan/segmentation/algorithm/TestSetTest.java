@@ -55,7 +55,11 @@ class TestSetTest {
         // The object spans the width, but is visible only in the central square.
         write("mercy", "a", 8, 24, (y, x) -> y < 4 && x / 8 == 1 ? 255 : 0, rows(0, 4));
 
-        assertThat(score(RUN).dice()).isEqualTo(0.5);
+        // Once padded to a square, and once in windows as high as the image.
+        assertThat(score(RUN.with("image.size", 24)).dice()).isEqualTo(0.5);
+        assertThat(score(RUN.with(Map.of("image.fit", "CROP", "image.loadSize", 8)))
+                        .dice())
+                .isEqualTo(0.5);
     }
 
     @Test
