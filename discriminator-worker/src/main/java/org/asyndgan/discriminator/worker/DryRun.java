@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.protocol.PatientCount;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import jakarta.inject.Singleton;
@@ -40,6 +39,7 @@ import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
