@@ -22,6 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * A picocli mixin with flags for the settings of {@link RunSettings}: {@code image.size} is {@code --image-size},
@@ -176,6 +177,18 @@ public final class RunFlags {
                 .description(setting.getAnnotation(RunSettings.Help.class).value()
                         + (type.isEnum() ? ": ${COMPLETION-CANDIDATES}" : "")
                         + (path.equals("name") ? "." : " (" + shownDefaults.get(path) + ")."));
+        if (type == List.class && element == Integer.class) {
+            option.converters(RunFlags::integerOrEmpty);
+        }
         return (type == List.class ? option.auxiliaryTypes(element).splitRegex(",") : option).build();
+    }
+
+    /** Keeps the empty value, which clears a list. */
+    private static Object integerOrEmpty(String text) {
+        try {
+            return text.isEmpty() ? text : Integer.valueOf(text);
+        } catch (NumberFormatException e) {
+            throw new TypeConversionException("'" + text + "' is not an int");
+        }
     }
 }
