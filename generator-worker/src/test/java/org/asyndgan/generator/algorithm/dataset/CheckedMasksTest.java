@@ -3,6 +3,7 @@ package org.asyndgan.generator.algorithm.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -84,9 +85,24 @@ class CheckedMasksTest {
         assertThat(masks).filteredOn(REAL::contains).hasSizeGreaterThan(30);
     }
 
+    @Test
+    void refusesOpenLinesInPlaceOfClosedMembranes() {
+        Box square = new Box(1, 4, 4, 30, 30);
+        Box inside = new Box(0, 6, 6, 26, 26);
+        List<CaseMask> closed = Collections.nCopies(12, mask(square, inside));
+
+        assertThatThrownBy(() -> sample(closed, (template, number) -> mask(square, inside, new Box(0, 4, 9, 2, 2))))
+                .hasMessageContainingAll("encloses 0 voxels per case (real: 680)", "ADG-312");
+    }
+
     private static List<CaseMask> sample(BiFunction<Integer, Long, CaseMask> model) {
-        return new CheckedMasks(RUN, new Templates(REAL), MaskLimits.of(REAL, false), model)
-                .sample(ALL, ALL, mask -> () -> mask, MaskProgress.NONE, "Advice.");
+        return sample(REAL, model);
+    }
+
+    private static List<CaseMask> sample(List<CaseMask> real, BiFunction<Integer, Long, CaseMask> model) {
+        List<Integer> all = ALL.subList(0, real.size());
+        return new CheckedMasks(RUN, new Templates(real), MaskLimits.of(real, false), model)
+                .sample(all, all, mask -> () -> mask, MaskProgress.NONE, "Advice.");
     }
 
     private static CaseMask withLesions(int count, int side) {

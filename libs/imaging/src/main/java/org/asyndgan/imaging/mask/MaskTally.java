@@ -12,7 +12,7 @@ import org.asyndgan.imaging.mask.MaskComparison.Summary;
  * Sums the measures of a set of masks, to check a new set against a real one. Not thread-safe.
  *
  * <p>Every class is checked for how often it occurs. A class of separate structures, such as lesions, nuclei or vessels,
- * is checked for their number and size, and for their thickness if they are thin. A class that is one region of a
+ * is checked for their number and size, and if they are thin, for their thickness and for what they enclose. A class that is one region of a
  * larger structure, such as a tumour's necrosis, is checked for its volume instead, because its fragments are not
  * lesions.
  */
@@ -35,6 +35,9 @@ public final class MaskTally {
     /** The thickness of smaller pieces is an artefact of the grid. */
     private static final int MIN_SHAPED_VOXELS = 20;
 
+    /** Lines are closed, like membranes, if they enclose this many times their own volume. */
+    private static final double MIN_ENCLOSED = 0.5;
+
     private static final Statistic FREQUENCY = new Statistic(
             "occurs in %s %% of the cases", (set, k) -> 100 * set.summary(k).present(), 0);
     private static final Statistic VOLUME = new Statistic("has %s voxels per case", MaskTally::meanVolume, 4);
@@ -44,9 +47,12 @@ public final class MaskTally {
             new Statistic("has %s voxels per piece", (set, k) -> set.summary(k).size(), 4);
     private static final Statistic THICKNESS =
             new Statistic("is %s pixels thick", (set, k) -> set.summary(k).thickness(), 0.2);
+    private static final Statistic ENCLOSED =
+            new Statistic("encloses %s voxels per case", (set, k) -> (double) set.enclosed[k] / set.present[k], 4);
 
     private final int[] present;
     private final long[] volumes;
+    private final long[] enclosed;
     private final long[] pieces;
     private final double[] logSizes;
     private final double[] thicknesses;
@@ -57,6 +63,7 @@ public final class MaskTally {
     public MaskTally(int classes) {
         this.present = new int[classes];
         this.volumes = new long[classes];
+        this.enclosed = new long[classes];
         this.pieces = new long[classes];
         this.logSizes = new double[classes];
         this.thicknesses = new double[classes];
@@ -81,6 +88,7 @@ public final class MaskTally {
             logSizes[k] += sign * mask.pieces(k).mapToDouble(StrictMath::log).sum();
             thicknesses[k] += sign * mask.thickness(k);
             volumes[k] += sign * mask.volume(k);
+            enclosed[k] += sign * mask.enclosed(k);
             for (int other = 1; other < present.length; other++) {
                 contacts[k][other] += sign * mask.contact(k, other);
             }
@@ -117,9 +125,12 @@ public final class MaskTally {
         if (real.isRegion(k)) {
             return List.of(FREQUENCY, VOLUME);
         }
-        return real.summary(k).thickness() <= MAX_THIN && real.summary(k).size() >= MIN_SHAPED_VOXELS
-                ? List.of(FREQUENCY, NUMBER, SIZE, THICKNESS)
-                : List.of(FREQUENCY, NUMBER, SIZE);
+        if (real.summary(k).thickness() > MAX_THIN || real.summary(k).size() < MIN_SHAPED_VOXELS) {
+            return List.of(FREQUENCY, NUMBER, SIZE);
+        }
+        return real.enclosed[k] >= MIN_ENCLOSED * real.volumes[k]
+                ? List.of(FREQUENCY, NUMBER, SIZE, THICKNESS, ENCLOSED)
+                : List.of(FREQUENCY, NUMBER, SIZE, THICKNESS);
     }
 
     private boolean isRegion(int k) {
