@@ -114,23 +114,35 @@ final class Donors {
         }
         Canvas canvas = new Canvas(mask, anatomy.classes, pieces.get(0), random);
         Map<List<Integer>, Pose> usual = new HashMap<>();
+        boolean isCrowd = pieces.stream().mapToInt(this::borderedCells).sum() >= CROWD;
         for (Piece old : varied(pieces, random)) {
             List<Integer> classes = anatomy.inwards(old.classes()).stream()
                     .filter(k -> pools.get(k).cases > 1)
                     .toList();
             if (!classes.isEmpty()) {
                 Pool pool = pools.get(classes.get(0));
-                boolean isClump =
-                        pieces.size() >= CROWD && old.host == 0 && old.classes().size() == 1 && old.lobes() > CLUMP;
+                int cells = isCrowd && old.host == 0 ? Math.min(MAX_CLUMP, cells(old)) : 1;
                 Canvas.Shape shape = anatomy.isVessel(classes.get(0))
                         ? graft(template, old, pool, random)
-                        : isClump ? cluster(template, old, classes, random) : blend(template, old, 1, classes, random);
+                        : cells > 1
+                                ? cluster(template, old, cells, classes, random)
+                                : blend(template, old, 1, classes, random);
                 canvas.place(
                         shape,
                         old,
                         usual.computeIfAbsent(List.of(classes.get(0), old.host), key -> pool.usualPosition(old.host)));
             }
         }
+    }
+
+    /** The number of cells that replace a piece of a crowd. */
+    private int cells(Piece old) {
+        boolean isClump = old.classes().size() == 1 && old.lobes() > CLUMP;
+        return isClump ? (int) Math.round(CELLS_PER_LOBE * old.lobes()) : borderedCells(old);
+    }
+
+    private int borderedCells(Piece piece) {
+        return piece.borderedCells(anatomy.inwards(piece.classes()));
     }
 
     /** Repeats or drops some pieces of each crowd. */
@@ -158,8 +170,7 @@ final class Donors {
         return new Graft(root, pool.branches, spacing, random);
     }
 
-    private Cluster cluster(int template, Piece old, List<Integer> classes, SplittableRandom random) {
-        int count = (int) Math.min(MAX_CLUMP, Math.round(CELLS_PER_LOBE * old.lobes()));
+    private Cluster cluster(int template, Piece old, int count, List<Integer> classes, SplittableRandom random) {
         List<Canvas.Shape> cells = Stream.<Canvas.Shape>generate(() -> blend(template, old, count, classes, random))
                 .limit(count)
                 .toList();

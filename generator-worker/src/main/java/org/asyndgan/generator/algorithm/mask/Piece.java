@@ -28,6 +28,12 @@ final class Piece {
     /** The radius of gyration over area per outline. It is 2 for a disc, and 10 for a line 14 times as long as wide. */
     private static final double THIN = 10;
 
+    /** The thickness of a cell's border, in pixels. */
+    private static final double MAX_BORDER = 4;
+
+    /** Beside a piece that is more than this many times as large, one is a fragment and not a cell. */
+    private static final int MAX_CELL_RATIO = 10;
+
     final Extent extent = new Extent();
 
     /** The class that surrounds most of it, and that fills its place. */
@@ -169,6 +175,18 @@ final class Piece {
     /** The number of discs, per slice, that have its area and outline. It is about 1 for a cell, and more for a clump. */
     double lobes() {
         return Math.PI * outline * outline / (64.0 * volume() * extent.length(0));
+    }
+
+    /** The number of cells in it if it consists of one class within a thin border of another, and otherwise 1. */
+    int borderedCells(List<Integer> inwards) {
+        if (inwards.size() != 2 || 2 * volume(inwards.get(0)) > MAX_BORDER * outline(inwards.subList(0, 1))) {
+            return 1;
+        }
+        int inner = inwards.get(1);
+        List<Piece> cells = cutFrom(crop(), k -> k == inner ? 1 : 0);
+        return (int) cells.stream()
+                .filter(cell -> MAX_CELL_RATIO * cell.volume() >= cells.get(0).volume())
+                .count();
     }
 
     /** Copies it into an empty box, with a margin wherever the image has one. */

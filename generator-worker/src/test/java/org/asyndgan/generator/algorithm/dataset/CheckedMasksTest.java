@@ -95,6 +95,22 @@ class CheckedMasksTest {
                 .hasMessageContainingAll("encloses 0 voxels per case (real: 680)", "ADG-312");
     }
 
+    @Test
+    void refusesMergedCellsAlthoughTheyHaveABorder() {
+        List<CaseMask> real =
+                IntStream.range(0, 12).mapToObj(i -> cells(i == 0 ? 4 : 0)).toList();
+
+        assertThatThrownBy(() -> sample(real, (template, number) -> cells(5)))
+                .hasMessageContainingAll("has 11 pieces per case (real: 16)", "ADG-312");
+    }
+
+    /** 4 x 4 cells within borders, of which some pairs are merged. */
+    private static CaseMask cells(int merged) {
+        Stream<Box> cells = IntStream.range(0, 16)
+                .mapToObj(i -> new Box(1, 3 + i / 4 * 8, 3 + i % 4 * 8, 7, i % 2 == 0 && i < 2 * merged ? 8 : 7));
+        return mask(Stream.concat(Stream.of(new Box(2, 2, 2, 33, 33)), cells).toArray(Box[]::new));
+    }
+
     private static List<CaseMask> sample(BiFunction<Integer, Long, CaseMask> model) {
         return sample(REAL, model);
     }

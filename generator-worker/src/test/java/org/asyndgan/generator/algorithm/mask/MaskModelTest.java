@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.Seed;
@@ -219,6 +220,25 @@ class MaskModelTest {
         assertThat(Anatomy.describe(RunSettings.DEFAULT, cases(real))).contains("masks: none");
         assertThat(contacts(made, 1, 0) / (made.size() * area(made, 1)))
                 .isCloseTo(contacts(real, 1, 0) / (real.size() * area(real, 1)), withinPercentage(5));
+    }
+
+    @Test
+    void keepsTouchingCellsApartByTheirBorders() {
+        List<CaseMask> real = volumes(random -> {
+            List<Ellipse> all = Stream.generate(() -> Ellipse.sample(24, 24, 24, 4.5, random))
+                    .limit(14)
+                    .toList();
+            return CaseMask.of(LabelMap.generate(SIDE, SIDE, 3, p -> all.stream()
+                    .filter(cell -> cell.distance(p) < 1)
+                    .mapToInt(cell -> cell.distance(p) < 0.7 ? 1 : 2)
+                    .findFirst()
+                    .orElse(0)));
+        });
+        ToLongFunction<List<CaseMask>> cells = masks -> masks.stream()
+                .flatMapToInt(mask -> new MaskMeasures(mask).pieces(1))
+                .count();
+
+        assertThat(cells.applyAsLong(sample(real, 1))).isCloseTo(cells.applyAsLong(real), withinPercentage(15));
     }
 
     @Test

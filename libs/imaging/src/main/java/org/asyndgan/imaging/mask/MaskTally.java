@@ -14,7 +14,7 @@ import org.asyndgan.imaging.mask.MaskComparison.Summary;
  * <p>Every class is checked for how often it occurs. A class of separate structures, such as lesions, nuclei or vessels,
  * is checked for their number and size, and if they are thin, for their thickness and for what they enclose. A class that is one region of a
  * larger structure, such as a tumour's necrosis, is checked for its volume instead, because its fragments are not
- * lesions.
+ * lesions. Cells within a border class are such a region too, but a crowd of similar pieces, so they are also counted.
  */
 public final class MaskTally {
 
@@ -28,6 +28,9 @@ public final class MaskTally {
     private static final double MIN_REGION_CONTACT = 0.1;
 
     private static final double MAX_REGION_RATIO = 10;
+
+    /** A region is a crowd if its largest piece has, on average, at most this share of its volume. */
+    private static final double MAX_CROWD_SHARE = 0.25;
 
     /** In pixels. Above it, the thickness says more about the roughness of an outline than about a width. */
     private static final double MAX_THIN = 5;
@@ -54,6 +57,7 @@ public final class MaskTally {
     private final long[] volumes;
     private final long[] enclosed;
     private final long[] pieces;
+    private final double[] largestShares;
     private final double[] logSizes;
     private final double[] thicknesses;
     private final double[][] contacts;
@@ -65,6 +69,7 @@ public final class MaskTally {
         this.volumes = new long[classes];
         this.enclosed = new long[classes];
         this.pieces = new long[classes];
+        this.largestShares = new double[classes];
         this.logSizes = new double[classes];
         this.thicknesses = new double[classes];
         this.contacts = new double[classes][classes];
@@ -85,6 +90,7 @@ public final class MaskTally {
         for (int k = 1; k < present.length; k++) {
             present[k] += mask.has(k) ? sign : 0;
             pieces[k] += sign * mask.pieces(k).count();
+            largestShares[k] += sign * mask.pieces(k).max().orElse(0) / Math.max(1.0, (double) mask.volume(k));
             logSizes[k] += sign * mask.pieces(k).mapToDouble(StrictMath::log).sum();
             thicknesses[k] += sign * mask.thickness(k);
             volumes[k] += sign * mask.volume(k);
@@ -110,7 +116,8 @@ public final class MaskTally {
     public List<String> faults(MaskTally real, IntFunction<String> className) {
         List<String> faults = new ArrayList<>();
         for (int k : real.classes().toArray()) {
-            double tolerance = StrictMath.log(MAX_RATIO) + 1 / Math.sqrt(real.present[k]);
+            long samples = real.isCrowdedRegion(k) ? real.pieces[k] : real.present[k];
+            double tolerance = StrictMath.log(MAX_RATIO) + 1 / Math.sqrt((double) samples);
             statistics(k, real).stream()
                     .filter(statistic -> statistic.logRatio(this, real, k) > tolerance)
                     .forEach(statistic -> faults.add(className.apply(k) + " " + statistic.describe(this, real, k)));
@@ -123,7 +130,7 @@ public final class MaskTally {
             return List.of(FREQUENCY);
         }
         if (real.isRegion(k)) {
-            return List.of(FREQUENCY, VOLUME);
+            return real.isCrowdedRegion(k) ? List.of(FREQUENCY, VOLUME, NUMBER) : List.of(FREQUENCY, VOLUME);
         }
         if (real.summary(k).thickness() > MAX_THIN || real.summary(k).size() < MIN_SHAPED_VOXELS) {
             return List.of(FREQUENCY, NUMBER, SIZE);
@@ -131,6 +138,10 @@ public final class MaskTally {
         return real.enclosed[k] >= MIN_ENCLOSED * real.volumes[k]
                 ? List.of(FREQUENCY, NUMBER, SIZE, THICKNESS, ENCLOSED)
                 : List.of(FREQUENCY, NUMBER, SIZE, THICKNESS);
+    }
+
+    private boolean isCrowdedRegion(int k) {
+        return largestShares[k] <= MAX_CROWD_SHARE * present[k] && isRegion(k);
     }
 
     private boolean isRegion(int k) {
