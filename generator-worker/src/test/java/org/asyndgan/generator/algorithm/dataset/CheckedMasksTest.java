@@ -111,6 +111,25 @@ class CheckedMasksTest {
         return mask(Stream.concat(Stream.of(new Box(2, 2, 2, 33, 33)), cells).toArray(Box[]::new));
     }
 
+    @Test
+    void refusesStructuresThatHaveLostTheirOrder() {
+        List<CaseMask> real =
+                IntStream.range(0, 12).mapToObj(i -> column(2 + i, 1, 2, 3)).toList();
+
+        assertThatThrownBy(() -> sample(real, (template, number) -> column(2 + template, 2, 1, 3)))
+                .hasMessageContainingAll("misses its usual distance from the nearest class by 12 pixels", "ADG-312");
+        assertThat(sample(real, (template, number) -> column(20, 3, 2, 1))).hasSize(12);
+        assertThat(sample(Collections.nCopies(12, real.get(0)), (template, number) -> column(2, 2, 1, 3)))
+                .as("one case shows no usual distance")
+                .hasSize(12);
+    }
+
+    private static CaseMask column(int left, int... labels) {
+        return mask(IntStream.range(0, labels.length)
+                .mapToObj(i -> new Box(labels[i], 4 + 12 * i, left + (labels[i] == 2 ? left % 6 : 0), 8, 10))
+                .toArray(Box[]::new));
+    }
+
     private static List<CaseMask> sample(BiFunction<Integer, Long, CaseMask> model) {
         return sample(REAL, model);
     }

@@ -25,6 +25,10 @@ public final class MaskMeasures {
     private final long[] perimeters;
     private final long[] holes;
     private final long[][] faces;
+
+    /** The sums of the slices, rows and columns of each class's voxels. */
+    private final double[][] moments;
+
     private final Components components = new Components();
     private final int[][] pieces;
 
@@ -34,11 +38,12 @@ public final class MaskMeasures {
         this.volumes = new long[classes];
         this.perimeters = new long[classes];
         this.holes = new long[classes];
+        this.moments = new double[classes][3];
         this.faces = new long[classes][classes + 1];
         Row[] below = {};
         for (int z = 0; z < mask.depth(); z++) {
             Row[] rows = Row.allOf(mask.frame().inside(mask.slice(z)));
-            addSlice(rows, below);
+            addSlice(z, rows, below);
             if (mask.depth() > 1 && (z == 0 || z == mask.depth() - 1)) {
                 Arrays.stream(rows).forEach(row -> touchEdge(row, false));
             }
@@ -60,13 +65,14 @@ public final class MaskMeasures {
             measures.volumes[body] = outline.volumes[body];
             measures.perimeters[body] = outline.perimeters[body];
             measures.holes[body] = outline.holes[body];
+            measures.moments[body] = outline.moments[body];
             measures.faces[body] = outline.faces[body];
             measures.pieces[body] = outline.pieces[body];
         }
         return measures;
     }
 
-    private void addSlice(Row[] rows, Row[] below) {
+    private void addSlice(int z, Row[] rows, Row[] below) {
         touchEdge(rows[0], true);
         touchEdge(rows[rows.length - 1], true);
         for (int y = 0; y < rows.length; y++) {
@@ -80,7 +86,7 @@ public final class MaskMeasures {
                     connect(rows[y], below[near]);
                 }
             }
-            addRuns(rows[y]);
+            addRuns(z, y, rows[y]);
         }
         Arrays.stream(rows)
                 .flatMapToInt(row -> IntStream.range(0, row.size()).map(i -> row.labels[i]))
@@ -118,10 +124,13 @@ public final class MaskMeasures {
         return gaps.volumeApartFrom(outside);
     }
 
-    private void addRuns(Row row) {
+    private void addRuns(int z, int y, Row row) {
         for (int i = 0; i < row.size(); i++) {
             int k = row.labels[i];
             volumes[k] += row.length(i);
+            moments[k][0] += (double) row.length(i) * z;
+            moments[k][1] += (double) row.length(i) * y;
+            moments[k][2] += row.length(i) * (row.starts[i] + row.starts[i + 1] - 1) / 2.0;
             addFaces(k, i > 0 ? row.labels[i - 1] : edge(), 1, true);
             addFaces(k, i + 1 < row.size() ? row.labels[i + 1] : edge(), 1, true);
             if (k > 0) {
@@ -208,6 +217,16 @@ public final class MaskMeasures {
     /** The number of other voxels that a foreground class encloses within the slices. */
     public long enclosed(int k) {
         return holes[k];
+    }
+
+    /** The distance between the centroids of two classes that it has, in voxels. */
+    public double distance(int k, int other) {
+        double square = 0;
+        for (int axis = 0; axis < 3; axis++) {
+            double offset = moments[k][axis] / (double) volumes[k] - moments[other][axis] / (double) volumes[other];
+            square += offset * offset;
+        }
+        return Math.sqrt(square);
     }
 
     /** The fraction of the surface of class {@code k} that touches another class, the background or the {@link #edge}. */

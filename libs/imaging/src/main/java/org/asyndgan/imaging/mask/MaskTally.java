@@ -1,11 +1,17 @@
 package org.asyndgan.imaging.mask;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.imaging.mask.MaskComparison.Summary;
 
 /**
@@ -15,6 +21,7 @@ import org.asyndgan.imaging.mask.MaskComparison.Summary;
  * is checked for their number and size, and if they are thin, for their thickness and for what they enclose. A class that is one region of a
  * larger structure, such as a tumour's necrosis, is checked for its volume instead, because its fragments are not
  * lesions. Cells within a border class are such a region too, but a crowd of similar pieces, so they are also counted.
+ * A single structure that keeps its distance from the nearest class, such as a vertebra, must keep it in the new masks.
  */
 public final class MaskTally {
 
@@ -41,6 +48,15 @@ public final class MaskTally {
     /** Lines are closed, like membranes, if they enclose this many times their own volume. */
     private static final double MIN_ENCLOSED = 0.5;
 
+    /** In pixels. Even a thin structure may shift this far. */
+    private static final double MIN_PLAY = 5;
+
+    /** With fewer different cases that have two classes, their usual distance is unknown. */
+    private static final int MIN_PAIRS = 5;
+
+    /** A class with at most this many pieces per case is a single structure. */
+    private static final double MAX_SINGLE = 1.5;
+
     private static final Statistic FREQUENCY = new Statistic(
             "occurs in %s %% of the cases", (set, k) -> 100 * set.summary(k).present(), 0);
     private static final Statistic VOLUME = new Statistic("has %s voxels per case", MaskTally::meanVolume, 4);
@@ -61,6 +77,7 @@ public final class MaskTally {
     private final double[] logSizes;
     private final double[] thicknesses;
     private final double[][] contacts;
+    private final Distances[][] distances;
     private int cases;
 
     /** Creates an empty tally for masks with this many classes, including the background. */
@@ -73,6 +90,10 @@ public final class MaskTally {
         this.logSizes = new double[classes];
         this.thicknesses = new double[classes];
         this.contacts = new double[classes][classes];
+        this.distances = new Distances[classes][classes];
+        for (Distances[] row : distances) {
+            Arrays.setAll(row, other -> new Distances());
+        }
     }
 
     public void add(MaskMeasures mask) {
@@ -97,6 +118,9 @@ public final class MaskTally {
             enclosed[k] += sign * mask.enclosed(k);
             for (int other = 1; other < present.length; other++) {
                 contacts[k][other] += sign * mask.contact(k, other);
+                if (other != k && mask.has(k) && mask.has(other)) {
+                    distances[k][other].add(mask.distance(k, other), sign);
+                }
             }
         }
     }
@@ -126,6 +150,26 @@ public final class MaskTally {
     }
 
     private List<Statistic> statistics(int k, MaskTally real) {
+        return Stream.concat(shapeStatistics(k, real).stream(), displacement(k, real).stream())
+                .toList();
+    }
+
+    /** Empty unless the real class keeps its distance to within its own thickness, and twice as well as the new one. */
+    private Optional<Statistic> displacement(int k, MaskTally real) {
+        Summary own = real.summary(k);
+        return real.classes()
+                .filter(other -> own.pieces() <= MAX_SINGLE && real.distances[k][other].isKnown())
+                .boxed()
+                .min(Comparator.comparingDouble(other -> real.distances[k][other].mean()))
+                .map(nearest -> new Statistic(
+                        "misses its usual distance from the nearest class by %s pixels",
+                        (set, unused) -> set.distances[k][nearest].deviationFrom(real.distances[k][nearest].mean()),
+                        Math.max(MIN_PLAY, own.thickness())))
+                .filter(miss -> miss.value.applyAsDouble(real, k)
+                        < Math.min(miss.noise, miss.value.applyAsDouble(this, k) / 2));
+    }
+
+    private List<Statistic> shapeStatistics(int k, MaskTally real) {
         if (present[k] == 0) {
             return List.of(FREQUENCY);
         }
@@ -178,6 +222,39 @@ public final class MaskTally {
                 (double) pieces[k] / present[k],
                 StrictMath.exp(logSizes[k] / pieces[k]),
                 thicknesses[k] / present[k]);
+    }
+
+    /** The distances between two classes, in the cases that have both. */
+    private static final class Distances {
+
+        /** A few different values, because one case can be added many times. */
+        private final Set<Double> examples = new HashSet<>();
+
+        private int count;
+        private double sum;
+        private double squares;
+
+        void add(double distance, int sign) {
+            count += sign;
+            sum += sign * distance;
+            squares += sign * distance * distance;
+            if (!isKnown()) {
+                examples.add(distance);
+            }
+        }
+
+        boolean isKnown() {
+            return examples.size() >= MIN_PAIRS;
+        }
+
+        double mean() {
+            return sum / count;
+        }
+
+        /** The root mean square of their differences from a value; 0 if there are none. */
+        double deviationFrom(double usual) {
+            return count == 0 ? 0 : Math.sqrt(Math.max(0, squares / count - 2 * usual * mean() + usual * usual));
+        }
     }
 
     /** The {@code noise} of the pixel grid is added to both values, so that it does not dominate the ratio of tiny ones. */
