@@ -283,7 +283,8 @@ final class Blend implements Canvas.Shape {
 
         /** Measures a piece whose classes have this order from the outermost to the innermost. */
         Donor(int index, Piece piece, List<Integer> inwards) {
-            Voxels crop = piece.crop();
+            // A lesion that continued beyond the image would give every blend a spike or a corner.
+            Voxels crop = piece.crop(/* isClosed= */ true);
             Extent extent = crop.extent(k -> k > 0);
             this.index = index;
             this.volume = piece.volume();

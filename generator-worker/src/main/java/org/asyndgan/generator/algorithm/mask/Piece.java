@@ -191,12 +191,19 @@ final class Piece {
 
     /** Copies it into an empty box, with a margin wherever the image has one. */
     Voxels crop() {
+        return crop(/* isClosed= */ false);
+    }
+
+    /** If {@code isClosed}, the slices have a margin on all sides, so that a cut by their edge becomes an outline. */
+    Voxels crop(boolean isClosed) {
         int[] start = new int[3];
         int[] length = new int[3];
         for (int axis = 0; axis < 3; axis++) {
             int margin = 2 + extent.length(axis) / 6;
-            start[axis] = Math.max(0, extent.min(axis) - margin);
-            length[axis] = Math.min(source.length(axis), extent.min(axis) + extent.length(axis) + margin) - start[axis];
+            int beyond = isClosed && axis > 0 ? margin : 0;
+            int end = Math.min(source.length(axis) + beyond, extent.min(axis) + extent.length(axis) + margin);
+            start[axis] = Math.max(-beyond, extent.min(axis) - margin);
+            length[axis] = end - start[axis];
         }
         Voxels crop = new Voxels(length[0], length[1], length[2]);
         for (int i = 0; i < indices.length; i++) {

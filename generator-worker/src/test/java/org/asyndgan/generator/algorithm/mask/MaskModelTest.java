@@ -241,6 +241,37 @@ class MaskModelTest {
         assertThat(cells.applyAsLong(sample(real, 1))).isCloseTo(cells.applyAsLong(real), withinPercentage(15));
     }
 
+    /** At a right angle, less than a third of the surrounding pixels belong to a lesion. */
+    @Test
+    void givesNoCornersToRoundLesionsThatTheEdgeCuts() {
+        List<CaseMask> real = volumes(random -> {
+            Ellipse lesion = Ellipse.sample(24, 24, 18, 13, random);
+            return CaseMask.of(LabelMap.generate(SIDE, SIDE, 2, p -> lesion.distance(p) < 1 ? 1 : 0));
+        });
+        MaskModel model = new MaskModel(real, RunSettings.DEFAULT.with("generator.organs", List.of(0)), SEED);
+
+        assertThat(IntStream.range(0, 100)
+                        .mapToDouble(i ->
+                                sharpestCorner(model.sample(i % real.size(), i).slice(0)))
+                        .filter(share -> share < 1 / 3.0))
+                .isEmpty();
+    }
+
+    /** The least share of class 1 within five pixels of one of its own, away from the edge. */
+    private static double sharpestCorner(LabelMap mask) {
+        Ellipse disc = new Ellipse(5, 5, 5.1, 5.1);
+        int[] around =
+                IntStream.range(0, 11 * SIDE).filter(p -> disc.distance(p) < 1).toArray();
+        return IntStream.range(0, (SIDE - 10) * SIDE)
+                .filter(p -> p % SIDE < SIDE - 10 && mask.at(p + 5 * SIDE + 5) == 1)
+                .mapToDouble(p -> IntStream.of(around)
+                        .map(step -> mask.at(p + step))
+                        .average()
+                        .orElseThrow())
+                .min()
+                .orElse(1);
+    }
+
     @Test
     void keepsTheClassesOfTheTemplate() {
         List<LabelMap> masks = new ArrayList<>(HEADS);
