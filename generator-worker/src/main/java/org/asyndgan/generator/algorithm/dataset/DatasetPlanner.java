@@ -32,7 +32,7 @@ public final class DatasetPlanner {
 
     private static final String ADVICE =
             "With `./asyndgan inspect`, look for wrong labels and for classes that are wrongly taken for organs"
-                    + " (--generator-organs). Or add patients"
+                    + " (--generator-organs). Crop scans that cover different organs to a common part. Or add patients"
                     + " with similar anatomy, or start a new run with --generator-real-masks if the real masks may be published.";
 
     private static final Set<ErrorCode> REFUSALS =
