@@ -48,6 +48,9 @@ public final class MaskTally {
     /** Lines are closed, like membranes, if they enclose this many times their own volume. */
     private static final double MIN_ENCLOSED = 0.5;
 
+    /** Vessels that cross enclose something too, and new ones less. Only a loss beyond this factor fails. */
+    private static final double MAX_ENCLOSED_RATIO = 3;
+
     /** In pixels. Even a thin structure may shift this far. */
     private static final double MIN_PLAY = 5;
 
@@ -145,6 +148,9 @@ public final class MaskTally {
             statistics(k, real).stream()
                     .filter(statistic -> statistic.logRatio(this, real, k) > tolerance)
                     .forEach(statistic -> faults.add(className.apply(k) + " " + statistic.describe(this, real, k)));
+            if (hasOpened(k, real)) {
+                faults.add(className.apply(k) + " " + ENCLOSED.describe(this, real, k));
+            }
         }
         return faults;
     }
@@ -176,12 +182,17 @@ public final class MaskTally {
         if (real.isRegion(k)) {
             return real.isCrowdedRegion(k) ? List.of(FREQUENCY, VOLUME, NUMBER) : List.of(FREQUENCY, VOLUME);
         }
-        if (real.summary(k).thickness() > MAX_THIN || real.summary(k).size() < MIN_SHAPED_VOXELS) {
-            return List.of(FREQUENCY, NUMBER, SIZE);
-        }
-        return real.enclosed[k] >= MIN_ENCLOSED * real.volumes[k]
-                ? List.of(FREQUENCY, NUMBER, SIZE, THICKNESS, ENCLOSED)
-                : List.of(FREQUENCY, NUMBER, SIZE, THICKNESS);
+        return real.isThin(k) ? List.of(FREQUENCY, NUMBER, SIZE, THICKNESS) : List.of(FREQUENCY, NUMBER, SIZE);
+    }
+
+    private boolean isThin(int k) {
+        return summary(k).thickness() <= MAX_THIN && summary(k).size() >= MIN_SHAPED_VOXELS;
+    }
+
+    /** It is left out of the distance, because an exchange would only favour lines that cross by chance. */
+    private boolean hasOpened(int k, MaskTally real) {
+        boolean isClosed = real.isThin(k) && !real.isRegion(k) && real.enclosed[k] >= MIN_ENCLOSED * real.volumes[k];
+        return isClosed && present[k] > 0 && ENCLOSED.logRatio(this, real, k) > StrictMath.log(MAX_ENCLOSED_RATIO);
     }
 
     private boolean isCrowdedRegion(int k) {
