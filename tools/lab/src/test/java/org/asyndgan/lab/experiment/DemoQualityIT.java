@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class DemoQualityIT {
 
-    /** The demo prints 0.73. Another processor rounds differently, which acts like another seed. */
-    private static final double MIN_DICE = 0.72;
+    /** The demo prints 0.82. Another processor rounds differently, which acts like another seed. */
+    private static final double MIN_DICE = 0.78;
 
     @Test
     void aUNetLearnsFromTheSyntheticImages(@TempDir Path runs) throws IOException {
