@@ -106,13 +106,13 @@ record RealMasks(
                         "The synthetic volumes would lack class " + run.className(k) + ": the sites " + holders
                                 + " have it, but withhold their slice order, and fewer than " + MIN_PATIENTS_PER_CLASS
                                 + " patients of the other sites have it. Start a new run in which these sites share"
-                                + " the order, or one with --image-slice-spacing 0, which generates single slices.");
+                                + " the order, or one whose --run-file sets image.sliceSpacing to 0, for single slices.");
             }
             if (holders.isEmpty() && !kept.get(k)) {
                 throw new CodedException(
                         ErrorCode.CLASS_LOST,
                         "The synthetic volumes would lack class " + run.className(k) + ", which lies between their"
-                                + " slices. Start a new run with an --image-slice-spacing below "
+                                + " slices. Start a new run whose --run-file sets image.sliceSpacing below "
                                 + run.image().sliceSpacing() + " mm.");
             }
         }
