@@ -21,8 +21,7 @@ END = time.monotonic() + float(os.environ.get("BUDGET", "470"))
 SETTING = os.environ.get("SETTING", "C")
 TRAINING = os.environ.get(
     "TRAINING",
-    "--image-size 256 --generator-width 64 --generator-blocks 9 --generator-dropout 0.5 --discriminator-kind PATCH"
-    " --discriminator-width 64 --discriminator-layers 3 --steps 40 --segmentation-steps 40 --segmentation-width 32").split()
+    "--preset paper --image-size 256 --steps 40 --segmentation-steps 40 --segmentation-width 32").split()
 OUT = Path(tempfile.mkdtemp(prefix="asyndgan-gpu-"))
 
 

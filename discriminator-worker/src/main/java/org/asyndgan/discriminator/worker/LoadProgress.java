@@ -66,7 +66,7 @@ final class LoadProgress implements InspectedSite.Listener {
         if (Math.min(scaled.height(), scaled.width()) > size
                 && pixels > (long) MAX_ZOOM * MAX_ZOOM * scan.height() * scan.width()) {
             throw SettingsException.refused("The run would enlarge the site's images more than " + MAX_ZOOM
-                    + " times; use a run with a larger --image-spacing or a smaller --image-load-size");
+                    + " times; use a run with a larger --image-spacing or a smaller image.loadSize in its run file");
         }
         // Resampling holds up to three copies of a slice.
         fixedMemory
@@ -85,7 +85,7 @@ final class LoadProgress implements InspectedSite.Listener {
         if (masks > SharedMask.maxPerSite(run)) {
             throw SettingsException.refused("The site would share at least " + masks
                     + " masks, but the generator accepts at most " + SharedMask.maxPerSite(run)
-                    + " of this size; use fewer images, or a run with fewer --image-views");
+                    + " of this size; use fewer images, or a run with fewer image.views in its run file");
         }
         loaded++;
         if (loaded == total || System.nanoTime() - loggedAt > LOG_INTERVAL.toNanos()) {

@@ -140,7 +140,7 @@ class SiteImagesTest {
 
         masks.requirePackedBytesAtMost(bytes);
         assertThatThrownBy(() -> masks.requirePackedBytesAtMost(bytes - 1))
-                .hasMessageContainingAll("--image-views", "ADG-432");
+                .hasMessageContainingAll("image.views", "ADG-432");
     }
 
     @Test

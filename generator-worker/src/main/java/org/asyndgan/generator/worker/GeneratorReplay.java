@@ -64,7 +64,7 @@ public final class GeneratorReplay {
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
             Network network = resources.add(CentralGenerator.network(run));
             InitialWeights initial = InitialWeights.lookedUpIn(state, GeneratorWorker.WEIGHTS_FLAG, initialWeights);
-            initial.assignTo(network.parameters(), GeneratorWorker.SHAPE_FLAGS);
+            initial.assignTo(network.parameters(), GeneratorWorker.SHAPE_SETTINGS);
 
             JournalReader journal = resources.add(new JournalReader(link, run));
             SnapshotFolder snapshots = new SnapshotFolder(state, TrainingIdentity.of(run, GeneratorWorker.NAME), lines);

@@ -42,8 +42,8 @@ public final class GeneratorWorker implements WorkerRole {
 
     static final String NAME = "generator";
     static final String WEIGHTS_FLAG = "--initial-weights";
-    static final String SHAPE_FLAGS =
-            "--draft-width, --generator-width, --generator-blocks, --generator-site-code, --image-channels and --image-labels";
+    static final String SHAPE_SETTINGS =
+            "draft.width, generator.width, generator.blocks, generator.siteCode, image.channels and image.labels";
 
     private final WorkerProperties worker;
     private final GeneratorProperties properties;
@@ -104,7 +104,7 @@ public final class GeneratorWorker implements WorkerRole {
         Path state = context.state();
         Network network = context.own(CentralGenerator.network(run));
         InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
-        initial.assignTo(network.parameters(), SHAPE_FLAGS);
+        initial.assignTo(network.parameters(), SHAPE_SETTINGS);
         CentralGenerator generator = context.own(CentralGenerator.of(run, network, initial.file()));
         context.own(generator.masks().storeIn(state));
         TrainingIdentity identity = TrainingIdentity.of(run, NAME)
@@ -140,7 +140,7 @@ public final class GeneratorWorker implements WorkerRole {
         if (properties.initialWeights() != null) {
             try (Network network = CentralGenerator.network(run)) {
                 InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())
-                        .assignTo(network.parameters(), SHAPE_FLAGS);
+                        .assignTo(network.parameters(), SHAPE_SETTINGS);
             }
         }
         return run;

@@ -110,7 +110,6 @@ public enum ErrorCode {
     RUN_NAME_REUSED(507),
     HTTP_BIND_FAILED(510),
     STATE_FOLDER_UNUSABLE(511),
-    TENSORBOARD_NOT_WRITTEN(512),
 
     // Engines, weights, experiments, import and federations
     TRAINER_RESULT_NOT_WRITTEN(602),

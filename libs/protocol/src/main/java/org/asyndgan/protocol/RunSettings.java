@@ -48,10 +48,14 @@ public record RunSettings(
         @Help("Learning rate of the generator") double learningRate,
         @Help("Adversarial loss function") AdversarialLoss loss,
         @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,
-        @Help("Number of sites required for the first step and each sync step; 0 means all") int quorum,
-        @Help("Seconds to wait for late sites; 0 means no limit in sync mode, and 30 or more in async mode")
+        @Help(
+                        "Number of sites that must be present for training to start and, in sync mode, for each step. 0 means all sites")
+                int quorum,
+        @Help(
+                        "Seconds to wait for a late site before going on without it. With 0, sync mode waits for ever, and async mode at least 30 seconds")
                 double deadline,
-        @Help("Maximum age of a gradient in steps, and three times the batches in flight; 0 grows with the sites")
+        @Help(
+                        "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links. 0 chooses it from the number of sites")
                 int maxStaleness,
         ImageSettings image,
         DraftSettings draft,
@@ -401,8 +405,11 @@ public record RunSettings(
 
     /** The images and masks that the networks see. */
     public record ImageSettings(
-            @Help("Side of the square that holds a case in training, in pixels; its padding is not exported") int size,
-            @Help("Side of the GAN's training patches, and half that of the U-Nets'; TRANSPOSED uses whole images")
+            @Help(
+                            "Width and height of the images in training, in pixels. An image that is not square is padded, and the padding is removed on export")
+                    int size,
+            @Help(
+                            "Side of the patches on which the refiner is trained, in pixels. The U-Nets use patches twice as wide. The paper's generator is trained on whole images instead")
                     int patch,
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
                     List<String> channels,
@@ -410,19 +417,22 @@ public record RunSettings(
             @Help("Names of the classes, in the order of the label values") List<String> classNames,
             @Help("Unions of label values that are also scored, such as core=1+3") List<String> regions,
             @Help("Plane in which volumes are sliced; NONE for pictures") Plane plane,
-            @Help("Side of one training pixel: mm for volumes, pixels for pictures; 0 leaves it to --image-fit")
+            @Help(
+                            "Size of one pixel in training: in mm for volumes, and in the original's pixels for pictures. With 0, image.fit decides")
                     double spacing,
             @Help(
-                            "Distance between the slices of synthetic volumes in mm, for which sites share their slices' order; 0 gives unrelated slices")
+                            "Distance between the slices of synthetic volumes, in mm. If it is set, the sites share the order of their slices. With 0, the data set consists of unrelated slices")
                     double sliceSpacing,
-            @Help("Condition the generator on each slice's body mask, which sites then share") boolean body,
             @Help(
-                            "Also learn the background from cases in which it hides unlabelled classes; for runs in which no site labels all")
+                            "Gives the generator the outline of the body in each slice. The sites then share these outlines along with their labels")
+                    boolean body,
+            @Help(
+                            "Also learns the background from cases in which it contains classes that the site did not label. This is needed if no site labels every class")
                     boolean mixedBackground,
             @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
             @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
             @Help(
-                            "Typical side of the real pictures in pixels, the longer with RESIZE and else the shorter; 0 if unknown")
+                            "Typical size of the real pictures in pixels: their longer side with RESIZE, and their shorter side with CROP. 0 means unknown")
                     int sourceSize,
             @Help("Flips and rotations applied to the training samples") Augmentation symmetry,
             @Help("Number of random crops per image") int views) {
@@ -491,7 +501,9 @@ public record RunSettings(
     public record DraftSettings(
             @Help("Maximum width and height of the draft in pixels, a multiple of 16") int size,
             @Help("Number of feature maps in the first convolution of the denoisers and the draft network") int width,
-            @Help("Number of the first steps that train the draft network; 0 means a sixth") long steps,
+            @Help(
+                            "How many of the run's steps train the draft network; the rest train the refiner. 0 means a sixth of them")
+                    long steps,
             @Help("Maximum number of steps for which each site trains its denoiser; 0 means as many as the draft has")
                     long siteSteps) {
 
@@ -515,11 +527,11 @@ public record RunSettings(
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help(
-                            "Number of pictures or slices in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
+                            "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with the paper's generator")
                     int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks,
             @Help(
-                            "Label values that new masks treat as organs, not lesions; 0 means none; found from the masks if empty")
+                            "Label values of the classes that new masks treat as organs; the others are lesions. By default they are found from the masks. 0 means that there are no organs")
                     List<Integer> organs) {
 
         public GeneratorSettings {

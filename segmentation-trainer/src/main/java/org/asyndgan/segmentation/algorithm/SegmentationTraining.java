@@ -227,7 +227,7 @@ public final class SegmentationTraining implements AutoCloseable {
                     ErrorCode.UNET_DIVERGED,
                     "The U-Net diverged at step " + step
                             + ": its loss or a weight is not finite. A restart would repeat"
-                            + " this; start a new run with a lower --segmentation-learning-rate.");
+                            + " this; start a new run with a lower segmentation.learningRate in the run file.");
         }
     }
 

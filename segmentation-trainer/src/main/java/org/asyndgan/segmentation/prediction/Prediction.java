@@ -286,7 +286,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                     ErrorCode.CHANNEL_MISMATCH,
                     "Case " + scan.files().first() + " has only the channels " + scan.channelNames()
                             + ", but the network needs " + Modality.names(image.modalities()) + ". Add the missing"
-                            + " files (a constant channel counts as missing), or train with --segmentation-augmentation strong,drop-channel=1@0.3.");
+                            + " files (a constant channel counts as missing), or train with strong,drop-channel=1@0.3 as segmentation.augmentation in the run file.");
         }
         if (lacksChannel) {
             warnings.add("Some cases have only the channels " + scan.channelNames() + "; the others are left blank.");

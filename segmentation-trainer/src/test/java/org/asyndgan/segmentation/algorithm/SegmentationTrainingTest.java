@@ -205,7 +205,7 @@ class SegmentationTrainingTest {
         assertThatThrownBy(training::snapshot)
                 .isInstanceOf(CodedException.class)
                 .hasMessageContaining("ADG-603");
-        assertThatThrownBy(training::step).hasMessageContainingAll("step 1", "--segmentation-learning-rate", "ADG-603");
+        assertThatThrownBy(training::step).hasMessageContainingAll("step 1", "segmentation.learningRate", "ADG-603");
     }
 
     /** The network begins right. Each weight moves by 1.8 times the sum of the rates: 7.3 by step 50, 11 by step 100. */

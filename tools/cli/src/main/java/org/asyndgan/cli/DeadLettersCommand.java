@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
 public final class DeadLettersCommand implements Runnable {
 
     private static final int MAX_REASON = 300;
+    private static final int MAX_RECORDS = 100;
     private static final String ROW = "%-24s  %-36s  %-12s  %-17s  %s%n";
 
     @Spec
@@ -42,9 +43,6 @@ public final class DeadLettersCommand implements Runnable {
     @Mixin
     private final WorkerFlags flags = WorkerFlags.ofLink();
 
-    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of records to print (${DEFAULT-VALUE}).")
-    private int limit = 100;
-
     @Override
     public void run() {
         LogFile.anywhere();
@@ -53,16 +51,13 @@ public final class DeadLettersCommand implements Runnable {
                     spec.commandLine(),
                     "Specify either a local RUN, or a federation with --kit or with --brokers and --registry.");
         }
-        if (limit < 1) {
-            throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
-        }
-        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(flags.link(), Optional.ofNullable(run), limit));
+        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(flags.link(), Optional.ofNullable(run), MAX_RECORDS));
     }
 
     private DeadLetters ofLocalRun() {
         try (LocalStack stack =
                 LocalStack.open(RunFolder.existing(local.runs, local.name).path())) {
-            return DeadLetters.latest(RunFolder.link(stack), Optional.empty(), limit);
+            return DeadLetters.latest(RunFolder.link(stack), Optional.empty(), MAX_RECORDS);
         }
     }
 

@@ -1,7 +1,6 @@
 package org.asyndgan.cli;
 
 import java.util.concurrent.Callable;
-import org.asyndgan.live.LiveProperties;
 import org.asyndgan.live.LiveWorker;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Mixin;
 public final class LiveCommand implements Callable<Integer> {
 
     @Mixin
-    private final WorkerFlags flags = WorkerFlags.of(LiveProperties.class);
+    private final WorkerFlags flags = WorkerFlags.of();
 
     @Override
     public Integer call() {

@@ -87,7 +87,6 @@ final class LocalOptions {
      */
     int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
         LogFile.anywhere();
-        page.requireConsistent();
         if (threads < 0) {
             throw new IllegalArgumentException("--threads " + threads + " must be at least 1, or 0 for the default");
         }

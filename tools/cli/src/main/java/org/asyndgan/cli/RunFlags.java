@@ -50,12 +50,30 @@ public final class RunFlags {
 
     /** Settings that are computed or rarely changed, and have no flag in any command. */
     static final List<String> ONLY_IN_RUN_FILE = List.of(
+            "learningRate",
+            "loss",
+            "weighting",
+            "image.patch",
             "image.classNames",
             "image.regions",
             "image.sliceSpacing",
             "image.sourceSize",
+            "image.mixedBackground",
+            "image.fit",
+            "image.loadSize",
+            "image.views",
+            "draft.size",
+            "generator.blocks",
+            "generator.dropout",
+            "generator.kind",
             "generator.averaging",
-            "segmentation.depth");
+            "discriminator.kind",
+            "discriminator.layers",
+            "discriminator.learningRate",
+            "discriminator.augmented",
+            "segmentation.depth",
+            "segmentation.learningRate",
+            "segmentation.augmentation");
 
     private final RunSettings defaults;
     private final Map<String, Object> shownDefaults;

@@ -59,9 +59,7 @@ class AsyndganTest {
     void helpAllHasTheOtherOptionsButNotThoseOfOtherRoles() {
         assertThat(output("train", "--help")).contains("--hours").doesNotContain("--generator-width");
         assertThat(output("train", "--help-all")).contains("--hours", "--generator-width");
-        assertThat(output("site", "--help-all"))
-                .contains("--privacy-delta")
-                .doesNotContain("--segmentation-learning-rate");
+        assertThat(output("site", "--help-all")).contains("--privacy-delta").doesNotContain("--segmentation-steps");
     }
 
     @Test

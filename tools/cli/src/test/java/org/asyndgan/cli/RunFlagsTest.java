@@ -39,14 +39,14 @@ class RunFlagsTest {
 
         RunSettings run = parse(
                         "--generator-site-code=2",
-                        "--discriminator-augmented",
+                        "--generator-real-masks",
                         "--run-file=" + file,
                         "--preset=paper-nuclei")
                 .settings();
 
         assertThat(run.values())
                 .containsEntry("generator.siteCode", 2)
-                .containsEntry("discriminator.augmented", true)
+                .containsEntry("generator.realMasks", true)
                 .containsEntry("steps", 7L)
                 .containsEntry("batchSize", 2);
     }

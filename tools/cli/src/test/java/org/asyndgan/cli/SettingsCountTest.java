@@ -27,8 +27,7 @@ class SettingsCountTest {
             "linger",
             "backend",
             "device",
-            "dangerouslyOpenToOtherMachines",
-            "tensorboard");
+            "dangerouslyOpenToOtherMachines");
 
     @Test
     void aRunHas51() {
@@ -37,10 +36,10 @@ class SettingsCountTest {
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave29AndTheirProcesses11() {
+    void partiesHave29AndTheirProcesses10() {
         Set<String> names = properties().map(RecordComponent::getName).collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 11);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 10);
     }
 
     static Stream<RecordComponent> properties() {

@@ -25,6 +25,7 @@ record TinyTraining(Path folder) {
                 run.write(site, index);
             }
         }
+        Files.writeString(folder.resolve("small-draft.json"), "{\"draft\": {\"size\": 16}}");
         return run;
     }
 
@@ -59,12 +60,10 @@ record TinyTraining(Path folder) {
             "--image-size=" + SIDE,
             "--steps=10",
             "--batch-size=2",
-            "--draft-size=16",
+            "--run-file=" + folder.resolve("small-draft.json"),
             "--draft-width=4",
             "--generator-width=4",
-            "--generator-blocks=1",
             "--discriminator-width=4",
-            "--discriminator-layers=2",
             "--segmentation-steps=5",
             "--segmentation-width=4"
         };

@@ -155,12 +155,6 @@ class WrongInputTest {
     }
 
     @Test
-    void aPortForADisabledLivePage() {
-        assertReported(train(data, "--no-live", "--live-port=8080"), 1, "--live-port", "--no-live");
-        assertReported(train(data, "--live-port=70000"), 1, "--live-port 70000", "65535");
-    }
-
-    @Test
     void aSettingForOnlyOneOfTheComparedNetworks() {
         assertReported(train(data, "--set=asyndgan.segmenter.own-cases=true"), 1, "own-cases", "--no-baselines");
     }

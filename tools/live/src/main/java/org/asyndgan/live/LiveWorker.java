@@ -2,9 +2,7 @@ package org.asyndgan.live;
 
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.live.view.RunView;
@@ -25,11 +23,9 @@ import org.asyndgan.runtime.setting.WorkerArguments;
 public final class LiveWorker implements WorkerRole {
 
     private final ShownRun shown;
-    private final Optional<Path> tensorboard;
 
-    LiveWorker(ShownRun shown, LiveProperties properties) {
+    LiveWorker(ShownRun shown) {
         this.shown = shown;
-        this.tensorboard = Optional.ofNullable(properties.tensorboard());
     }
 
     /** Runs until the process is stopped, and returns the exit code. */
@@ -42,7 +38,7 @@ public final class LiveWorker implements WorkerRole {
         return true;
     }
 
-    /** Reads the run from the beginning, also after a reconnect, so that the view and the file see each record once. */
+    /** Reads the run from the beginning, also after a reconnect, so that the view sees each record once. */
     @Override
     public RunTask open(RunContext context) {
         RunSettings run = context.run();
@@ -51,27 +47,22 @@ public final class LiveWorker implements WorkerRole {
             sites = catalog.sitesOf(run);
         }
         RunTail<Object> tail = context.own(RunTail.all(context.link(), run, sites));
-        Optional<TensorBoardFile> board =
-                tensorboard.map(folder -> context.own(new TensorBoardFile(folder.resolve(run.name()))));
         RunView view = new RunView(run, sites);
         context.own(shown.show(view));
         return () -> {
             List<RunTail.Entry<Object>> entries = tail.pollEntries();
-            entries.forEach(entry -> add(entry, view, board));
-            board.ifPresent(TensorBoardFile::flush);
+            entries.forEach(entry -> add(entry, view));
             return entries.size();
         };
     }
 
-    private static void add(RunTail.Entry<Object> entry, RunView view, Optional<TensorBoardFile> board) {
+    private static void add(RunTail.Entry<Object> entry, RunView view) {
         if (entry.value() instanceof RunEvent event) {
             view.event(event);
-            board.ifPresent(file -> file.event(event));
         } else if (entry.value() instanceof FoldRecord record) {
             view.record(record, entry.at());
         } else if (entry.value() instanceof Preview preview) {
             view.preview(preview);
-            board.ifPresent(file -> file.preview(preview, view.isRgb(), entry.at()));
         }
     }
 }

@@ -89,7 +89,6 @@ class LiveWorkerIT {
 
                 live.destroy();
                 assertThat(live.waitFor()).isZero();
-                assertThat(folder.resolve("board/first")).isNotEmptyDirectory();
             } finally {
                 live.destroyForcibly();
             }
@@ -136,7 +135,6 @@ class LiveWorkerIT {
                         "live",
                         "--asyndgan.link.brokers=" + link.broker().bootstrapServers(),
                         "--asyndgan.link.registry=" + link.registry().url(),
-                        "--asyndgan.live.tensorboard=" + folder.resolve("board"),
                         "--asyndgan.http.port=" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("live.log").toFile())

@@ -252,7 +252,7 @@ public final class SiteDiscriminator implements Responder {
                     ErrorCode.DISCRIMINATOR_DIVERGED,
                     "The discriminator's loss or gradient is not finite at its step " + steps
                             + network.parameters().originOfNonFinite() + ". Nothing was sent or saved, and a restart"
-                            + " would repeat it. Start a new run with a lower --discriminator-learning-rate.");
+                            + " would repeat it. Start a new run with a lower discriminator.learningRate in the run file.");
         }
     }
 

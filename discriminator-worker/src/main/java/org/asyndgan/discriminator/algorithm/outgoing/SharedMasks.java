@@ -296,7 +296,7 @@ public final class SharedMasks {
                     ErrorCode.RUN_UNSUITABLE,
                     "The site's compressed masks take " + (packedBytes >> 20)
                             + " MiB, but the generator accepts at most " + (budget >> 20)
-                            + " MiB. Use fewer images, or a run with fewer --image-views or a larger --image-spacing.");
+                            + " MiB. Use fewer images, or a run with a larger --image-spacing, or with fewer image.views in its run file.");
         }
     }
 

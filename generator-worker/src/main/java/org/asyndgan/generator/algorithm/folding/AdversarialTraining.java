@@ -121,7 +121,7 @@ final class AdversarialTraining {
                     ErrorCode.GENERATOR_DIVERGED,
                     "A weight of the generator is not finite after step " + step
                             + network.parameters().originOfNonFinite()
-                            + ", so the step was not written. Start a new run with a lower --learning-rate.");
+                            + ", so the step was not written. Start a new run with a lower learningRate in the run file.");
         }
     }
 

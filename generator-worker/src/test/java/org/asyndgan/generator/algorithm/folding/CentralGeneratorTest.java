@@ -144,7 +144,7 @@ public class CentralGeneratorTest {
     void stopsBeforeUsingNonFiniteWeights() {
         assertThatThrownBy(() -> generator.apply(fold(FIRST, 1e300, 1, Float.MAX_VALUE)))
                 .isInstanceOf(CodedException.class)
-                .hasMessageContainingAll("step 1", "gradient of weight", "--learning-rate", "ADG-303");
+                .hasMessageContainingAll("step 1", "gradient of weight", "learningRate", "ADG-303");
     }
 
     static CentralGenerator started(RunSettings run, Network network) {

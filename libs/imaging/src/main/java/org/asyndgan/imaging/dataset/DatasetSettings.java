@@ -30,16 +30,16 @@ public record DatasetSettings(
         }
         if (loadSize != 0 && (fit == Fit.RESIZE || spacing > 0)) {
             throw new IllegalArgumentException(
-                    "A load size of " + loadSize + " needs --image-fit crop, and has no effect with --image-spacing");
+                    "A load size of " + loadSize + " needs image.fit CROP, and has no effect with image.spacing");
         }
         if (loadSize != 0 && loadSize < imageSize) {
             throw new IllegalArgumentException("Images scaled to a load size of " + loadSize
-                    + " pixels are smaller than the image size, " + imageSize + "; set --image-load-size to "
+                    + " pixels are smaller than the image size, " + imageSize + "; set image.loadSize to "
                     + imageSize + " or more, or to 0 for the native resolution");
         }
         if (plane != Plane.NONE && spacing == 0) {
-            throw new IllegalArgumentException("A run on volumes needs --image-spacing, the pixel size in mm;"
-                    + " `asyndgan inspect` suggests one");
+            throw new IllegalArgumentException(
+                    "A run on volumes needs --image-spacing, the pixel size in mm;" + " `asyndgan inspect` suggests one");
         }
     }
 

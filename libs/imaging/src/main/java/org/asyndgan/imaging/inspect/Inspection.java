@@ -180,8 +180,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 warnings.add(new Warning(
                         WarningCode.FEW_IMAGES,
                         "Site " + site.name() + " has " + site.trainImages()
-                                + " training images, which is few for a discriminator; use --image-fit crop"
-                                + " with --image-views above 1."));
+                                + " training images, which is few for a discriminator; add more if you can."));
             }
             boolean hasClasses = site.warnings().stream().map(Warning::code).noneMatch(NOT_CLASSES::contains);
             site.annotation().warnings(summary.classes()).stream()

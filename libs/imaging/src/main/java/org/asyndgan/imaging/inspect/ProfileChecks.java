@@ -267,6 +267,6 @@ public final class ProfileChecks {
             return "--image-size " + (int) size;
         }
         return "--image-spacing " + Measure.format(Math.max(grid.pixelSpacing(), pixel(grid, run) / factor))
-                + (run.loadSize() > 0 ? " instead of --image-load-size" : "");
+                + (run.loadSize() > 0 ? " instead of image.loadSize" : "");
     }
 }

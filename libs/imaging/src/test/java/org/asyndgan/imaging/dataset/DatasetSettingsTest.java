@@ -22,13 +22,13 @@ class DatasetSettingsTest {
     void refusesAWindowLargerThanTheScaledImage() {
         assertThatThrownBy(() -> new DatasetSettings(64, Fit.CROP, 32, GREY, 0, Plane.NONE, false))
                 .hasMessage("Images scaled to a load size of 32 pixels are smaller than the image size, 64; set"
-                        + " --image-load-size to 64 or more, or to 0 for the native resolution");
+                        + " image.loadSize to 64 or more, or to 0 for the native resolution");
     }
 
     @Test
     void refusesALoadSizeThatWouldBeIgnored() {
         assertThatThrownBy(() -> new DatasetSettings(64, Fit.RESIZE, 96, GREY, 0, Plane.NONE, false))
-                .hasMessageContainingAll("96", "--image-fit crop");
+                .hasMessageContainingAll("96", "image.fit CROP");
     }
 
     @Test

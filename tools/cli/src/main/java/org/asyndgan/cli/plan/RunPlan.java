@@ -102,9 +102,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             }
         }
         notes.accept("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
-                + (run.discriminator().augmented()
-                        ? ", with discriminator augmentation (--discriminator-augmented)"
-                        : ""));
+                + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));
         return run;
     }
 

@@ -54,12 +54,12 @@ public record ImageArtifacts(double grid, double realGrid, double variety) {
                         : "The images have checkerboard artefacts: " + TextTable.percent(grid)
                                 + " of their fine detail repeats every few pixels, compared with "
                                 + TextTable.percent(realGrid)
-                                + " in real images. Use --generator-kind=refiner. ")
+                                + " in real images. Use the default generator.kind, REFINER. ")
                 + (variety < COLLAPSED
                         ? String.format(
                                 Locale.ROOT,
                                 "The images are nearly identical (mode collapse): their diversity is %.2f times that"
-                                        + " of real images. Use a lower --learning-rate. ",
+                                        + " of real images. Use a lower learningRate in the run file. ",
                                 variety)
                         : "");
     }

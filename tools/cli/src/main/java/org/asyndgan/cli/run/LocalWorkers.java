@@ -46,8 +46,8 @@ final class LocalWorkers implements AutoCloseable {
     }
 
     /** Starts the live page. The run does not depend on it. */
-    WorkerThread startLivePage(int port) {
-        return thread("live", commands.of("live", List.of("--http-port=" + port)));
+    WorkerThread startLivePage() {
+        return thread("live", commands.of("live", List.of("--http-port=0")));
     }
 
     private WorkerThread thread(String role, List<String> command) {

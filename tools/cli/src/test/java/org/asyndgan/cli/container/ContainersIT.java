@@ -63,7 +63,6 @@ class ContainersIT {
                         "--image-size=16",
                         "--draft-width=4",
                         "--generator-width=4",
-                        "--generator-blocks=1",
                         "--discriminator-width=4",
                         "--segmentation-steps=5",
                         "--segmentation-width=4");

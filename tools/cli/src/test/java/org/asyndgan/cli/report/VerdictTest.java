@@ -45,11 +45,11 @@ class VerdictTest {
 
     @Test
     void reportsGridArtefacts() {
-        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text()).contains("31.0 %", "2.0 %", "--generator-kind=refiner");
+        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text()).contains("31.0 %", "2.0 %", "generator.kind");
     }
 
     @Test
     void reportsThatTheImagesAreNearlyAllTheSame() {
-        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text()).contains("0.10 times", "--learning-rate");
+        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text()).contains("0.10 times", "learningRate");
     }
 }

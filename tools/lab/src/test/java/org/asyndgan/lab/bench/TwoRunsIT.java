@@ -34,8 +34,7 @@ class TwoRunsIT {
 
     private static final List<String> SITES = List.of("charite", "mercy", "st-mary");
     private static final String ASYNDGAN = Asyndgan.class.getName();
-    private static final String SMALL =
-            " --draft-width 4 --generator-width 4 --discriminator-width 4 --discriminator-layers 1";
+    private static final String SMALL = " --draft-width 4 --generator-width 4 --discriminator-width 4";
     private static final String BROKER =
             """
             process.roles=broker,controller

@@ -6,6 +6,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -97,7 +98,8 @@ class ExperimentCommandTest {
 
     @Test
     void rejectsInvalidOptions() {
-        assertThat(run(1, experiment("--segmentation-augmentation=spin=3@0.2"))).contains("spin=3@0.2", "strong, none");
+        String spinning = runFile("{\"segmentation\": {\"augmentation\": \"spin=3@0.2\"}}");
+        assertThat(run(1, "experiment", "--data=data", "--out=out", spinning)).contains("spin=3@0.2", "strong, none");
         assertThat(run(1, experiment("--seeds=0"))).isEqualTo("--seeds 0 must be 1 or more");
     }
 
@@ -137,7 +139,7 @@ class ExperimentCommandTest {
             "memorisation",
             "--data=../../samples/nuclei/tissue",
             "--patients=5",
-            "--draft-size=16",
+            runFile("{\"draft\": {\"size\": 16}}"),
             "--draft-width=4",
             "--draft-site-steps=2"
         };
@@ -168,6 +170,14 @@ class ExperimentCommandTest {
         return error.toString().strip();
     }
 
+    private String runFile(String json) {
+        try {
+            return "--run-file=" + Files.writeString(folder.resolve("run.json"), json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private String[] experiment(String... more) {
         Stream<String> always = Stream.of(
                 "experiment",
@@ -176,11 +186,8 @@ class ExperimentCommandTest {
                 "--train-on=asyndgan+real-mercy",
                 "--accept=all",
                 "--image-size=16",
-                "--image-fit=crop",
-                "--image-load-size=32",
-                "--image-views=2",
+                runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2}}"),
                 "--image-symmetry=dihedral",
-                "--discriminator-kind=multi_scale",
                 "--draft-width=4",
                 "--generator-width=4",
                 "--discriminator-width=4",

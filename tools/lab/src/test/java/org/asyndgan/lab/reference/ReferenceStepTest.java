@@ -116,7 +116,7 @@ class ReferenceStepTest {
 
             assertThatThrownBy(() -> site.answer(batch))
                     .isInstanceOf(CodedException.class)
-                    .hasMessageContainingAll("step 1", "model.5.bias", "--discriminator-learning-rate", "ADG-401");
+                    .hasMessageContainingAll("step 1", "model.5.bias", "discriminator.learningRate", "ADG-401");
         }
     }
 

@@ -11,7 +11,7 @@ import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.RunEvent;
 
 /**
- * The numbers of an event, labelled for the live page and TensorBoard.
+ * The numbers of an event, labelled for the live page.
  *
  * @param step the generator's step for its own events, and the U-Net's step for the trainer's
  * @param values by label, such as {@code adversarialLoss.mercy}; empty if the event has nothing to plot
