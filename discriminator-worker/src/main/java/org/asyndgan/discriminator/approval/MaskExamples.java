@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +16,9 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
-import org.asyndgan.runtime.page.Drawing;
+import org.asyndgan.runtime.page.ClassColours;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ public record MaskExamples(Path folder) {
     private static final int COUNT = 16;
     private static final int FRAME_COLOUR = 0x808080;
     private static final int TEXT_WIDTH = 64;
-    private static final String SYMBOLS = " #.o+x*=";
+    private static final String SYMBOLS = " .#o+x*=%";
     private static final Logger LOG = LoggerFactory.getLogger(MaskExamples.class);
 
     /** Selects the eight masks with the most edges, which are the most likely to show text, then the first eight others. */
@@ -53,22 +54,32 @@ public record MaskExamples(Path folder) {
     }
 
     /** Replaces a run's examples with these square masks. An empty list or a full disk leaves the run without examples. */
-    public void replace(String run, List<LabelMap> masks) {
+    public void replace(RunSettings run, List<LabelMap> masks) {
+        remove(run.name());
+        if (masks.isEmpty()) {
+            return;
+        }
         try {
-            Files.deleteIfExists(file(run));
-            if (!masks.isEmpty()) {
-                FolderTree.createPrivate(folder);
-                PngFile.write(file(run), render(masks));
-            }
+            FolderTree.createPrivate(folder);
+            PngFile.write(file(run.name()), render(masks, ClassColours.of(run, masks.get(0))));
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("Cannot save the example masks run={} because={}", run, FileErrors.reason(e));
+            LOG.warn("Cannot save the example masks run={} because={}", run.name(), FileErrors.reason(e));
         }
     }
 
-    private static BufferedImage render(List<LabelMap> masks) {
+    /** Deletes a run's examples, if it has any. */
+    public void remove(String run) {
+        try {
+            Files.deleteIfExists(file(run));
+        } catch (IOException e) {
+            LOG.warn("Cannot delete the example masks run={} because={}", run, FileErrors.reason(e));
+        }
+    }
+
+    private static BufferedImage render(List<LabelMap> masks, ClassColours classes) {
         int size = masks.get(0).width();
         int cell = size + 1;
-        int[] colours = Drawing.colours(masks.get(0).classes());
+        int[] colours = classes.rgb();
         int rows = (masks.size() + COLUMNS - 1) / COLUMNS;
         var sheet = new BufferedImage(COLUMNS * cell, rows * cell, BufferedImage.TYPE_INT_RGB);
         for (int y = 0; y < sheet.getHeight(); y++) {
@@ -78,7 +89,7 @@ public record MaskExamples(Path folder) {
                 sheet.setRGB(x, y, isMask ? colours[masks.get(index).at(y % cell * size + x % cell)] : FRAME_COLOUR);
             }
         }
-        return sheet;
+        return classes.withLegend(sheet);
     }
 
     public Path file(String run) {
@@ -105,8 +116,10 @@ public record MaskExamples(Path folder) {
 
     private static String asText(BufferedImage sheet) {
         int size = sheet.getWidth() / COLUMNS - 1;
-        List<Integer> colours =
-                Arrays.stream(Drawing.colours(SYMBOLS.length())).boxed().toList();
+        List<Integer> colours = new ArrayList<>(List.of(0, ClassColours.BODY));
+        while (colours.size() < SYMBOLS.length()) {
+            colours.add(ClassColours.ofLabel(colours.size() - 1));
+        }
         StringBuilder text = new StringBuilder();
         // A character is about twice as high as it is wide.
         for (int y = 0; y < TEXT_WIDTH; y += 2) {

@@ -46,7 +46,7 @@ final class RealImages {
             case "real" -> Optional.of(Drawing.image(masks.sample(scored.mask()).image(), run.isRgb()));
             case "nearest" -> Optional.of(Drawing.image(nearest(scored).image(), run.isRgb()));
             case "mask", "overlay" ->
-                Drawing.of(kind).map(drawing -> drawing.png(masks.labels(scored.mask()), scored.image(), run.isRgb()));
+                Drawing.of(kind).map(drawing -> drawing.png(masks.labels(scored.mask()), scored.image(), run));
             default -> Optional.empty();
         };
     }
@@ -54,7 +54,7 @@ final class RealImages {
     /** Renders the mask, the real image or the reconstruction of a slice; empty for an unknown kind. */
     Optional<byte[]> png(Reconstruction slice, String kind) {
         return switch (kind) {
-            case "mask" -> Optional.of(Drawing.mask(slice.real().labels()));
+            case "mask" -> Optional.of(Drawing.mask(slice.real().labels(), run));
             case "real" -> Optional.of(Drawing.image(slice.real().image(), run.isRgb()));
             case "reconstruction" -> Optional.of(Drawing.image(slice.image(), run.isRgb()));
             default -> Optional.empty();

@@ -14,6 +14,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
 import org.asyndgan.runtime.page.Series;
 
@@ -64,6 +65,7 @@ public final class SiteView {
                 run.image().size(),
                 run.image().size(),
                 Drawing.tiles(run.channels(), run.isRgb()),
+                ClassColours.of(run).legend(),
                 parameters,
                 sendsRealScores,
                 ownSettings,
@@ -180,6 +182,7 @@ public final class SiteView {
             int height,
             int width,
             int tiles,
+            List<ClassColours.Entry> classes,
             long parameters,
             boolean sendsRealScores,
             String settings,

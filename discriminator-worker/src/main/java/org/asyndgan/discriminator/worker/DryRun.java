@@ -47,6 +47,7 @@ import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
 import org.asyndgan.runtime.setting.EngineProperties;
 import org.asyndgan.runtime.setting.SettingsLine;
@@ -188,7 +189,8 @@ final class DryRun {
         List<Object> records = new ArrayList<>();
         for (SharedMask mask : masks.all()) {
             String file = "masks/" + mask.id() + ".png";
-            PngFile.writeColoured(folder.resolve(file), mask.labels(), Drawing.colours(run.classes()));
+            PngFile.writeColoured(
+                    folder.resolve(file), mask.labels(), ClassColours.of(run).rgb());
             records.add(plain(topics.masks(site).encode(mask), file));
         }
         JSON.writeValue(folder.resolve("masks.json").toFile(), records);

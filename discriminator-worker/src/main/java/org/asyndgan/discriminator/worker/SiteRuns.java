@@ -150,7 +150,7 @@ final class SiteRuns implements RunSelector {
     private void close(AuditEntry seen) {
         if (serves(seen.run())) {
             restrict(AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
-            examples.replace(seen.run(), List.of());
+            examples.remove(seen.run());
             health.problem("run " + seen.run(), "");
         }
     }
@@ -257,7 +257,7 @@ final class SiteRuns implements RunSelector {
         AuditEntry seen = entry(run, AuditEvent.SEEN, review.message())
                 .withDetails(review.terms())
                 .withRunFile(run.toJson());
-        examples.replace(run.name(), review instanceof Offer offer ? offer.examples() : List.of());
+        examples.replace(run, review instanceof Offer offer ? offer.examples() : List.of());
         if (!log.history().isOpen(seen.run(), seen.sha256())) {
             log.append(seen);
             return;

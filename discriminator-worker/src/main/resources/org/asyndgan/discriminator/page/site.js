@@ -2,7 +2,7 @@
 import { showAudit } from './audit.js';
 import { Chart, csv } from './charts.js';
 import { bytes, duration, element, number, save } from './format.js';
-import { cell, overlay, picture, sized } from './pictures.js';
+import { cell, overlay, picture, showLegend, sized } from './pictures.js';
 
 const find = (id) => document.getElementById(id);
 const chart = new Chart(find('chart'), { height: 260, label: 'Discriminator metrics by generator step' });
@@ -200,6 +200,7 @@ function showBatch(isForced) {
   const batch = site.judged;
   find('no-batch').hidden = Boolean(batch);
   find('batch-tools').hidden = !batch;
+  showLegend(find('legend'), batch && site.facts ? site.facts.classes : []);
   if (!batch || !site.facts) return;
   if (!isForced && shownBatch?.number === batch.number) return;
   shownBatch = batch;

@@ -21,6 +21,7 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +109,9 @@ class SiteControllerTest {
         assertThat(refused.getBody(String.class).orElseThrow()).contains("ADG-436");
 
         String sha256 = decisions.review("nuclei").sha256();
-        decisions.examples().replace("nuclei", List.of(LabelMap.generate(2, 2, 2, p -> 1)));
+        decisions
+                .examples()
+                .replace(RunSettings.DEFAULT.with("name", "nuclei"), List.of(LabelMap.generate(2, 2, 2, p -> 1)));
         assertThat(client.toBlocking().retrieve("/api/runs/nuclei/masks.png?sha256=" + sha256, byte[].class))
                 .isEqualTo(decisions.examples().png("nuclei").orElseThrow());
         assertThat(send(HttpRequest.GET("/api/runs/nuclei/masks.png?sha256=abc"))

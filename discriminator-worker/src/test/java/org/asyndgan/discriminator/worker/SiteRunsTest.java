@@ -452,7 +452,7 @@ class SiteRunsTest implements SiteRuns.Site {
         assertThat(MaskExamples.select(masks)).hasSize(16).startsWith(striped);
         assertThat(person().examples().firstAsText("old").orElseThrow().lines().distinct())
                 .containsExactly(
-                        "|" + " ".repeat(32) + "#".repeat(32) + "|", "|" + ".".repeat(32) + " ".repeat(32) + "|");
+                        "|" + " ".repeat(32) + ".".repeat(32) + "|", "|" + "#".repeat(32) + " ".repeat(32) + "|");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.Drawing;
 
 /** Embeds the PNG files that {@link Drawing} renders in HTML {@code img} elements, one per channel unless RGB. */
@@ -20,8 +21,8 @@ public final class Picture {
         return elements(image, isRgb, tile -> Drawing.image(tile, isRgb), altText);
     }
 
-    public static String of(LabelMap labels) {
-        return element(Drawing.mask(labels), "mask");
+    public static String of(LabelMap labels, RunSettings run) {
+        return element(Drawing.mask(labels, run), "mask");
     }
 
     static String of(FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
@@ -29,8 +30,8 @@ public final class Picture {
                 image, isRgb, tile -> Drawing.segmentation(tile, isRgb, truth, prediction, target), "segmentation");
     }
 
-    public static List<String> masksOf(List<TrainingSample> samples) {
-        return samples.stream().map(sample -> of(sample.labels())).toList();
+    public static List<String> masksOf(List<TrainingSample> samples, RunSettings run) {
+        return samples.stream().map(sample -> of(sample.labels(), run)).toList();
     }
 
     public static List<String> imagesOf(List<TrainingSample> samples, boolean isRgb, String altText) {

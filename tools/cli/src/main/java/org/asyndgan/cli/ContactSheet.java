@@ -22,9 +22,10 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
 
-/** A picture of some images with all channels, each beside its mask, in one band per source. */
+/** A picture of some images with all channels, each beside its mask, in one band per source, above a legend. */
 public final class ContactSheet {
 
     private static final int COLUMNS = 3;
@@ -60,6 +61,7 @@ public final class ContactSheet {
         int cell = wide + side + GAP;
         int band = rows * side + GAP;
         var sheet = new BufferedImage(COLUMNS * cell, bands.size() * band, BufferedImage.TYPE_INT_RGB);
+        ClassColours colours = ClassColours.of(run);
         for (int s = 0; s < bands.size(); s++) {
             List<TrainingSample> samples = EvenlySpaced.of(
                     bands.get(s).stream()
@@ -68,13 +70,14 @@ public final class ContactSheet {
                             .toList(),
                     COLUMNS * rows);
             for (int i = 0; i < samples.size(); i++) {
+                colours = ClassColours.of(run, samples.get(i).labels());
                 int left = i % COLUMNS * cell;
                 int top = s * band + i / COLUMNS * side;
                 paste(Drawing.image(samples.get(i).image(), run.isRgb()), sheet, left, top);
-                paste(Drawing.mask(samples.get(i).labels()), sheet, left + wide, top);
+                paste(Drawing.mask(samples.get(i).labels(), run), sheet, left + wide, top);
             }
         }
-        PngFile.write(file, sheet);
+        PngFile.write(file, colours.withLegend(sheet));
     }
 
     private static SiteDataset firstCases(SiteFolder site, RunSettings run) {

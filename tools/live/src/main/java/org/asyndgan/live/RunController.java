@@ -70,7 +70,7 @@ record RunController(ShownRun shown, InstantSource clock) {
                 .previewAt(step, probe)
                 .flatMap(preview -> Drawing.of(kind)
                         .map(drawing -> drawing.png(
-                                preview.labels(), preview.image(), shown.view().isRgb())))
+                                preview.labels(), preview.image(), shown.view().run())))
                 .map(png -> HttpResponse.ok(png).header("Cache-Control", "private, max-age=3600"))
                 .orElseGet(HttpResponse::notFound);
     }

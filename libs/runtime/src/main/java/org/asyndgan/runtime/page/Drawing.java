@@ -12,8 +12,9 @@ import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
 
-/** Renders images and masks as PNG files, with one palette for all pages and reports. */
+/** Renders images and masks as PNG files, with the {@link ClassColours} of a run. */
 public enum Drawing {
     /** The image alone. Channels that are not RGB are grey tiles side by side. */
     IMAGE,
@@ -23,22 +24,9 @@ public enum Drawing {
     OVERLAY;
 
     private static final int OPAQUE = 0xFF000000;
-    private static final int ORANGE = 0xE69F00;
     private static final int SKY_BLUE = 0x56B4E9;
     private static final int GREEN = 0x009E73;
     private static final int VERMILION = 0xD55E00;
-
-    /** The colour-blind-safe palette of Okabe and Ito, brightest colours first. */
-    private static final int[] COLOURS = {ORANGE, SKY_BLUE, GREEN, 0xF0E442, 0xCC79A7, VERMILION, 0x0072B2};
-
-    /** Returns the 24-bit RGB colour of each class. Class 0, the background, is black. */
-    public static int[] colours(int classes) {
-        int[] colours = new int[classes];
-        for (int label = 1; label < classes; label++) {
-            colours[label] = colour(label);
-        }
-        return colours;
-    }
 
     /** Looks up a constant by name, ignoring case. */
     public static Optional<Drawing> of(String kind) {
@@ -53,11 +41,11 @@ public enum Drawing {
     }
 
     /** Renders this view of a mask and its image, [C, H, W] in [-1, 1]. */
-    public byte[] png(LabelMap labels, FloatTensor image, boolean isRgb) {
+    public byte[] png(LabelMap labels, FloatTensor image, RunSettings run) {
         return switch (this) {
-            case IMAGE -> image(image, isRgb);
-            case MASK -> mask(labels);
-            case OVERLAY -> mask(labels, tiles(image.dim(0), isRgb), 0);
+            case IMAGE -> image(image, run.isRgb());
+            case MASK -> mask(labels, run);
+            case OVERLAY -> mask(labels, run, tiles(image.dim(0), run.isRgb()), 0);
         };
     }
 
@@ -66,17 +54,18 @@ public enum Drawing {
         return render(image.dim(2), image.dim(1), tiles(image.dim(0), isRgb), shown(image, isRgb));
     }
 
-    /** Renders a mask on a black background. */
-    public static byte[] mask(LabelMap labels) {
-        return mask(labels, 1, OPAQUE);
+    /** Renders one of the run's masks, with or without the body, on a black background. */
+    public static byte[] mask(LabelMap labels, RunSettings run) {
+        return mask(labels, run, 1, OPAQUE);
     }
 
-    private static byte[] mask(LabelMap labels, int tiles, int background) {
+    private static byte[] mask(LabelMap labels, RunSettings run, int tiles, int background) {
+        int[] colours = ClassColours.of(run, labels).rgb();
         return render(
                 labels.width(),
                 labels.height(),
                 tiles,
-                (tile, p) -> labels.at(p) == 0 ? background : OPAQUE | colour(labels.at(p)));
+                (tile, p) -> labels.at(p) == 0 ? background : OPAQUE | colours[labels.at(p)]);
     }
 
     /** Tints the target classes on every tile: true positives green, false negatives orange, false positives blue. */
@@ -91,10 +80,6 @@ public enum Drawing {
             }
             return isTarget ? tint(pixel, VERMILION) : pixel;
         });
-    }
-
-    private static int colour(int label) {
-        return COLOURS[(label - 1) % COLOURS.length];
     }
 
     /** Returns the ARGB colour by tile and position. */

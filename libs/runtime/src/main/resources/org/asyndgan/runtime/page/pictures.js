@@ -41,3 +41,17 @@ export function overlay(src, opacity) {
   over.style.opacity = String(opacity / 100);
   return over;
 }
+
+/** Fills a list with the legend of the masks, given the name and colour of each class. */
+export function showLegend(list, classes) {
+  const key = JSON.stringify(classes);
+  if (list.shownKey === key) return;
+  list.shownKey = key;
+  list.replaceChildren(...classes.map(({ name, colour }) => {
+    const swatch = element('span');
+    swatch.style.background = colour;
+    const item = element('li', name);
+    item.prepend(swatch);
+    return item;
+  }));
+}

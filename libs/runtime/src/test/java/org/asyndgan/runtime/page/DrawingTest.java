@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
 class DrawingTest {
 
+    private final RunSettings run = RunSettings.DEFAULT.with("image.channels", List.of("T1", "T2", "FLAIR"));
     private final byte[] pixels = {1, 2, 3, 4, 5, 6};
     private final FloatTensor image = EightBit.decode(pixels, 3, 1, 2);
     private final LabelMap labels = LabelMap.of(1, 2, 2, new byte[] {0, 1});
@@ -28,8 +31,8 @@ class DrawingTest {
     @Test
     void repeatsTheOverlayAndTheTintOnEveryTile() throws IOException {
         int orange = 0xFFE69F00;
-        assertThat(row(Drawing.OVERLAY.png(labels, image, false))).containsExactly(0, orange, 0, orange, 0, orange);
-        assertThat(row(Drawing.MASK.png(labels, image, false))).containsExactly(0xFF000000, orange);
+        assertThat(row(Drawing.OVERLAY.png(labels, image, run))).containsExactly(0, orange, 0, orange, 0, orange);
+        assertThat(row(Drawing.MASK.png(labels, image, run))).containsExactly(0xFF000000, orange);
         // (2 · 6 + 3 · (0, 158, 115)) / 5 = (2, 97, 71)
         assertThat(row(Drawing.segmentation(image, false, labels, labels, Set.of(1))))
                 .hasSize(6)

@@ -142,7 +142,7 @@ final class ReconstructionAttacks {
     String pictures(List<Reconstruction> results) {
         List<TrainingSample> real = members.stream().map(Target::sample).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("mask", Picture.masksOf(real));
+        rows.put("mask", Picture.masksOf(real, site.run()));
         rows.put("real", Picture.imagesOf(real, site.run().isRgb(), "real"));
         for (Reconstruction result : results) {
             List<FloatTensor> shown = EvenlySpaced.of(result.images(), members.size());

@@ -90,7 +90,7 @@ public record VolumeComparison(RunSettings run, List<List<TrainingSample>> synth
                 .toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
         rows.put("volume", List.of("synthetic", "", "", "real", "", ""));
-        rows.put("mask", Picture.masksOf(cuts));
+        rows.put("mask", Picture.masksOf(cuts, run));
         rows.put("image", Picture.imagesOf(cuts, run.isRgb(), "plane"));
         return Html.heading("A synthetic and a real volume in three planes")
                 + Html.pictures(rows)

@@ -49,12 +49,13 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
     }
 
     /** Renders a page section with synthetic samples, each above the most similar real image. */
-    String picturesBeside(List<TrainingSample> synthetic, boolean isRgb) {
+    String picturesBeside(List<TrainingSample> synthetic, RunSettings run) {
+        boolean isRgb = run.isRgb();
         List<TrainingSample> shown = examplesOf(synthetic);
         List<Partner> real =
                 shown.stream().map(sample -> nearest(sample.image())).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("mask", Picture.masksOf(shown));
+        rows.put("mask", Picture.masksOf(shown, run));
         rows.put("synthetic", Picture.imagesOf(shown, isRgb, "synthetic"));
         rows.put(
                 "real",

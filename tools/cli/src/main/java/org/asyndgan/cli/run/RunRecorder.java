@@ -170,8 +170,7 @@ final class RunRecorder {
         String names = String.join(", ", Modality.names(run.image().modalities()));
         String legend = run.isRgb() || run.channels() == 1 ? "" : Html.note("Channels, top to bottom: " + names + ".");
         report.writeTo(
-                folder,
-                real.picturesBeside(synthetic, run.isRgb()) + volumes(samples, sites) + legend + previewPictures());
+                folder, real.picturesBeside(synthetic, run) + volumes(samples, sites) + legend + previewPictures());
         return report;
     }
 
@@ -223,7 +222,7 @@ final class RunRecorder {
         Map<String, List<String>> rows = new LinkedHashMap<>();
         shown.forEach((probe, previews) -> {
             Preview first = previews.firstEntry().getValue();
-            List<String> row = new ArrayList<>(List.of(Picture.of(first.labels()) + "mask"));
+            List<String> row = new ArrayList<>(List.of(Picture.of(first.labels(), run) + "mask"));
             previews.values()
                     .forEach(one -> row.add(Picture.of(one.image(), run.isRgb(), "preview") + "step "
                             + one.generatedBy().step()));

@@ -23,8 +23,7 @@ public final class TrainerReport {
         Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
         RunReport report = RunReport.of(
                 result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
-        report.writeTo(
-                folder, real.picturesBeside(result.synthetic(), result.run().isRgb()));
+        report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()));
         LOG.info("{}", report.verdict());
         LOG.info("Report: {}", folder.report());
     }

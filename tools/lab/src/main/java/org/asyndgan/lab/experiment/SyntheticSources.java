@@ -102,7 +102,7 @@ final class SyntheticSources {
         GanResult result = new GanResult(
                 losses,
                 KernelDistance.of(features(real.training()), features(samples)),
-                Picture.masksOf(shown),
+                Picture.masksOf(shown, run),
                 Picture.imagesOf(shown, run.isRgb(), "synthetic"),
                 exchanged,
                 Stream.of(stored)

@@ -2,6 +2,7 @@ package org.asyndgan.live.view;
 
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.runtime.page.ClassColours;
 
 /**
  * The data shown on the page, except for series and images. In its JSON form, unknown numbers are null, and timestamps
@@ -11,6 +12,7 @@ import java.util.Map;
  * @param stage what the generator is training; empty before the sites have joined and after the last step
  * @param idleMillis time since the latest record from the generator or a trainer
  * @param scores one map per segmentation network, oldest first, with keys such as {@code dice} and {@code dice.mercy}
+ * @param classes the legend of the masks
  * @param alerts alert messages, most urgent first
  * @param activities activity feed, most recent first
  */
@@ -27,6 +29,7 @@ public record RunSummary(
         List<SiteRow> sites,
         List<Long> previewSteps,
         List<ProbeMask> probes,
+        List<ClassColours.Entry> classes,
         List<String> alerts,
         List<Activity> activities,
         Map<String, String> provenance,

@@ -29,6 +29,7 @@ import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Series;
 
 /** The state of a run shown on the live page. A single thread adds each record once; any thread may read. */
@@ -69,9 +70,8 @@ public final class RunView {
         run.values().forEach((name, value) -> provenance.put("run " + name, value.toString()));
     }
 
-    /** Whether the previews' channels are red, green and blue. */
-    public boolean isRgb() {
-        return run.isRgb();
+    public RunSettings run() {
+        return run;
     }
 
     /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
@@ -180,7 +180,8 @@ public final class RunView {
                 List.copyOf(scores),
                 rows,
                 previews.steps(),
-                previews.probes(isRgb()),
+                previews.probes(run.isRgb()),
+                ClassColours.of(run).legend(),
                 alerts(now, rows),
                 messages.latest(),
                 new TreeMap<>(provenance),

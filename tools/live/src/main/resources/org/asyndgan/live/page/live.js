@@ -1,6 +1,7 @@
 // The live page of a run. It polls once per second. All URLs are relative, so it works behind a proxy at any path.
 import { Chart, csv, timeOf } from './charts.js';
 import { clock, duration, element, number, save } from './format.js';
+import { showLegend } from './pictures.js';
 import { Sites } from './sites.js';
 import { Strip } from './strip.js';
 import * as address from './view.js';
@@ -105,6 +106,7 @@ function showRun() {
   // The setting is a list such as "[T1:percentile, CT:-160..240]"; captions show only the names.
   const channels = (run.provenance['run image.channels'] ?? '').replace(/[[\]]|:[^,]*/g, '');
   strip.show(run.previewSteps, run.probes, `${run.run}.${run.epoch}`, channels);
+  showLegend(find('legend'), run.probes.length ? run.classes : []);
   const alerts = find('alerts');
   alerts.hidden = run.alerts.length === 0;
   alerts.firstElementChild.replaceChildren(...run.alerts.slice(0, 20).map((text) => element('li', text)));
