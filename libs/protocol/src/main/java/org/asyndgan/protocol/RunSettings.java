@@ -76,6 +76,12 @@ public record RunSettings(
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
     private static final int DRAFTS_PER_MASK = 4;
+
+    /** Limits of the default data set, which keep its generation to a few hours on one core. */
+    private static final long MAX_DEFAULT_SAMPLES = 50_000;
+
+    private static final long MAX_DEFAULT_DATASET_BYTES = 8L << 30;
+
     private static final int DRAFT_BATCH_SIZE = 8;
     private static final int DRAFT_SIZE_MULTIPLE = 16;
     private static final int STEPS_PER_DRAFT_STEP = 6;
@@ -317,7 +323,16 @@ public record RunSettings(
 
     /** The size of the synthetic data set, if the sites share this many masks. */
     public long samples(long masks) {
-        return generator.samples() > 0 ? generator.samples() : masks * (hasDraft() ? DRAFTS_PER_MASK : 1);
+        if (generator.samples() > 0) {
+            return generator.samples();
+        }
+        long limit = Math.min(MAX_DEFAULT_SAMPLES, MAX_DEFAULT_DATASET_BYTES / bytesPerSample());
+        return Math.min(limit, masks * (hasDraft() ? DRAFTS_PER_MASK : 1));
+    }
+
+    /** The size of a synthetic image and its mask, at one byte per element. */
+    public int bytesPerSample() {
+        return (channels() + 1) * image.size() * image.size();
     }
 
     public GeneratorArchitecture generatorNetwork() {
@@ -527,7 +542,7 @@ public record RunSettings(
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help(
-                            "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with the paper's generator")
+                            "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with the paper's generator, up to 50,000 images or 8 GiB")
                     int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks,
             @Help(

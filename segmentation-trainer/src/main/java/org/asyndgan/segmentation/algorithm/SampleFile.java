@@ -45,7 +45,7 @@ public final class SampleFile implements AutoCloseable {
         this.channels = run.channels();
         this.side = run.image().size();
         this.run = run;
-        this.file = new ScratchFile(folder, bytesPerSample(run), ErrorCode.DATASET_NOT_WRITTEN);
+        this.file = new ScratchFile(folder, run.bytesPerSample(), ErrorCode.DATASET_NOT_WRITTEN);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class SampleFile implements AutoCloseable {
         if (!isWhole()) {
             throw new IllegalStateException("Only " + gathered + " of " + expected() + " samples have arrived");
         }
-        return new LazyList<>(gathered, index -> decode(file.read(index, bytesPerSample(run)), run));
+        return new LazyList<>(gathered, index -> decode(file.read(index, run.bytesPerSample()), run));
     }
 
     /** The {@link #samples} by volume; empty if they are pictures or unrelated slices. */
@@ -130,10 +130,6 @@ public final class SampleFile implements AutoCloseable {
     @Override
     public void close() {
         file.close();
-    }
-
-    public static int bytesPerSample(RunSettings run) {
-        return (run.channels() + 1) * run.image().size() * run.image().size();
     }
 
     /** Returns the image and then the mask, at one byte per element. */

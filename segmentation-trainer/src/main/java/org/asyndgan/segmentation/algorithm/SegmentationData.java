@@ -1,14 +1,17 @@
 package org.asyndgan.segmentation.algorithm;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -33,19 +36,53 @@ public record SegmentationData(
         Map<String, List<TrainingSample>> examples,
         String trainingHash) {
 
+    /** The name of the folder for {@link #cached}, within a command's private folder. */
+    public static final String CACHE_FOLDER = "image-cache";
+
     /**
-     * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn}.
+     * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn} into the heap.
      *
      * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if no test case has any foreground
      */
     public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
-        DatasetSettings settings = run.with("image.body", false).dataset();
+        return collect(run, sites, toTrainOn, site -> SiteDataset.load(site, run.classTable(), settings(run)));
+    }
+
+    /**
+     * Like {@link #load}, but keeps the images on disk, in one {@link CaseCache} per site. Only one case at a time is in
+     * the heap.
+     *
+     * @param folder receives the real images, and must hold nothing else; the caller deletes it after the last access
+     * @throws org.asyndgan.base.CodedException also ADG-412 if the disk is too small, or ADG-610 if the heap has no
+     *     room for the largest picture beside a U-Net
+     */
+    public static SegmentationData cached(
+            RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn, Path folder) {
+        for (SiteFolder site : sites) {
+            SegmentationTraining.memory(run)
+                    .plusImages(
+                            CaseMemory.of(used(site, toTrainOn), run.dataset()).reading())
+                    .require();
+        }
+        return collect(run, sites, toTrainOn, site -> new CaseCache(folder.resolve(site.name()))
+                .load(site, run.classTable(), settings(run)));
+    }
+
+    private static DatasetSettings settings(RunSettings run) {
+        return run.with("image.body", false).dataset();
+    }
+
+    private static SegmentationData collect(
+            RunSettings run,
+            List<SiteFolder> sites,
+            Collection<String> toTrainOn,
+            Function<SiteFolder, SiteDataset> loader) {
         Map<String, List<TrainingSample>> training = new TreeMap<>();
         Map<String, List<TrainingSample>> examples = new TreeMap<>();
         Map<String, List<TrainingSample>> validation = new TreeMap<>();
         List<String> hashes = new ArrayList<>();
         for (SiteFolder site : sites) {
-            SiteDataset data = SiteDataset.load(used(site, toTrainOn), run.classTable(), settings);
+            SiteDataset data = loader.apply(used(site, toTrainOn));
             validation.put(site.name(), data.validationSamples());
             examples.put(site.name(), data.testSamples());
             if (data.trainSize() > 0) {
@@ -55,7 +92,7 @@ public record SegmentationData(
         }
         validation.values().removeIf(List::isEmpty);
         examples.values().removeIf(List::isEmpty);
-        if (examples.values().stream().flatMap(List::stream).noneMatch(TrainingSample::hasForeground)) {
+        if (LazyList.concat(examples.values()).stream().noneMatch(TrainingSample::hasForeground)) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "The labels of the test images of " + String.join(", ", examples.keySet())

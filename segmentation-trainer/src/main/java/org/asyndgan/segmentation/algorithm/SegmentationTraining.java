@@ -4,16 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Prefetcher;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.device.DeviceTraining;
@@ -82,14 +85,23 @@ public final class SegmentationTraining implements AutoCloseable {
     /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
     private List<TrainingSample> tiles(List<TrainingSample> images) {
         if (run.uNetPatchSize() == run.image().size()) {
-            return List.copyOf(images);
+            return images;
         }
-        Map<Boolean, List<TrainingSample>> byForeground = images.stream()
-                .flatMap(image -> image.tiles(run.uNetPatchSize()).stream())
-                .collect(Collectors.partitioningBy(TrainingSample::hasForeground));
-        return byForeground.values().stream()
+        // Only the positions are kept, because the images may not fit into the heap.
+        Map<Boolean, List<Supplier<TrainingSample>>> byForeground =
+                new TreeMap<>(Map.of(false, new ArrayList<>(), true, new ArrayList<>()));
+        for (int i = 0; i < images.size(); i++) {
+            int index = i;
+            TrainingSample image = images.get(i);
+            for (Crop tile : Crop.grid(image.labels().height(), image.labels().width(), run.uNetPatchSize())) {
+                byForeground.get(image.cropped(tile).hasForeground()).add(() -> images.get(index)
+                        .cropped(tile));
+            }
+        }
+        List<Supplier<TrainingSample>> kept = byForeground.values().stream()
                 .flatMap(tiles -> EvenlySpaced.of(tiles, images.size()).stream())
                 .toList();
+        return new LazyList<>(kept.size(), i -> kept.get(i).get());
     }
 
     /** The memory needed for training, excluding the samples. */
@@ -306,10 +318,15 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** The Dice over the pooled pixels of some samples. It only selects weights. */
     private double diceOf(List<TrainingSample> truth) {
-        List<LabelMap> found = predict(images(truth));
         SegmentationScorer scorer = TestSet.scorer(run, 0);
-        for (int i = 0; i < found.size(); i++) {
-            scorer.add("", truth.get(i).labels(), truth.get(i).unlabelled(), found.get(i), 1, new double[] {1, 1, 1});
+        for (List<TrainingSample> part :
+                LazyList.partition(truth, run.segmentation().batchSize())) {
+            List<TrainingSample> batch = List.copyOf(part);
+            List<LabelMap> found = predict(images(batch));
+            for (int i = 0; i < found.size(); i++) {
+                scorer.add(
+                        "", batch.get(i).labels(), batch.get(i).unlabelled(), found.get(i), 1, new double[] {1, 1, 1});
+            }
         }
         return scorer.score().dice();
     }

@@ -12,6 +12,7 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.device.DeviceSample;
+import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -43,8 +44,14 @@ final class TrainingSequence {
         this.samples = samples;
         this.augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
         this.seed = new Seed(run.seed()).at("segmentation");
+        int[][] histograms = new int[samples.size()][];
+        ParallelFor.share(samples.size(), (long) samples.size() * run.bytesPerSample(), (from, to) -> {
+            for (int i = from; i < to; i++) {
+                histograms[i] = samples.get(i).labels().histogram();
+            }
+        });
         for (int i = 0; i < samples.size(); i++) {
-            int[] pixels = samples.get(i).labels().histogram();
+            int[] pixels = histograms[i];
             for (int k = 1; k < pixels.length; k++) {
                 if (pixels[k] > 0) {
                     samplesByClass

@@ -59,12 +59,21 @@ public final class Comparison {
      */
     public Comparison(
             ExperimentSettings settings, Function<TrainingSet, ResultFolder> folders, List<TrainingSet> sets) {
+        this(settings, folders, load(settings, sets));
+    }
+
+    /** Compares on real samples that the caller has loaded for the settings' sites. */
+    public Comparison(ExperimentSettings settings, Function<TrainingSet, ResultFolder> folders, SegmentationData real) {
         this.settings = settings;
         this.run = settings.run();
         this.folders = folders;
-        requireMemory(settings, sets);
-        this.real = SegmentationData.load(run, settings.data().sites(), settings.sites());
+        this.real = real;
         this.test = new TestSet(run, settings.data().sites(), settings.minObjectSize());
+    }
+
+    private static SegmentationData load(ExperimentSettings settings, List<TrainingSet> sets) {
+        requireMemory(settings, sets);
+        return SegmentationData.load(settings.run(), settings.data().sites(), settings.sites());
     }
 
     /**

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -87,13 +89,23 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         this.telemetry = telemetry;
         this.report = report;
         List<SiteFolder> sites = TestFolders.find(run, properties);
-        this.real = TestFolders.read(run, sites, properties, report.isPresent());
+        try {
+            this.real = TestFolders.read(run, sites, properties, report.isPresent(), imageCache());
+        } catch (RuntimeException e) {
+            FolderTree.discard(imageCache());
+            throw e;
+        }
         this.test = new TestSet(run, sites, 0);
         this.received = new SampleFile(state, run);
         this.training = new SegmentationTraining(run, real.validation());
         telemetry.started(
                 real,
                 sites.stream().mapToInt(site -> site.cases(Split.TEST).size()).sum());
+    }
+
+    /** Holds the real images until the task is closed. After a kill, the next start reuses it. */
+    private Path imageCache() {
+        return state.resolve(SegmentationData.CACHE_FOLDER);
     }
 
     /** Loads the current U-Net's initial weights, then restores its latest snapshot. */
@@ -155,18 +167,22 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Warns if the data set has masks of the test cases. This detects leakage only in a run that publishes real masks. */
     private void checkForLeakage() {
-        Set<LabelMap> tested = real.examples().values().stream()
-                .flatMap(List::stream)
+        Set<String> tested = LazyList.concat(real.examples().values()).parallelStream()
                 .map(TrainingSample::labels)
                 .filter(mask -> mask.size() - mask.histogram()[0] >= MIN_TELLING_PIXELS && mask.histogram()[0] > 0)
                 .flatMap(mask -> run.image().symmetry().symmetries().stream().map(flip -> flip.of(mask)))
+                .map(SegmenterTask::digest)
                 .collect(Collectors.toSet());
-        long seen = synthetic.stream()
-                .filter(sample -> tested.contains(sample.labels()))
+        long seen = synthetic.parallelStream()
+                .filter(sample -> tested.contains(digest(sample.labels())))
                 .count();
         if (seen > 0) {
             telemetry.leaked(seen);
         }
+    }
+
+    private static String digest(LabelMap mask) {
+        return Sha256.hex(mask.toArray());
     }
 
     private void step() {
@@ -245,6 +261,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public void close() {
+        FolderTree.discard(imageCache());
         received.close();
         training.close();
     }

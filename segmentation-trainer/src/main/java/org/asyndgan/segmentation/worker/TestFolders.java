@@ -15,7 +15,6 @@ import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.SettingsException;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,20 +26,17 @@ final class TestFolders {
     private TestFolders() {}
 
     /**
-     * Reads all images, after checking that they fit in memory together with a U-Net.
+     * Reads all images into a cache in this folder.
      *
      * @param withTraining whether to load training cases too
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid, or a site has no test case
      * @throws SettingsException if two sites have the same name, or --own-cases is set without training cases
      */
     static SegmentationData read(
-            RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, boolean withTraining) {
+            RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, boolean withTraining, Path cache) {
         List<String> toTrainOn =
                 withTraining ? sites.stream().map(SiteFolder::name).toList() : List.of();
-        SegmentationTraining.memory(run)
-                .plusImages(SegmentationData.heapBytes(run, sites, toTrainOn))
-                .require();
-        SegmentationData data = SegmentationData.load(run, sites, toTrainOn);
+        SegmentationData data = SegmentationData.cached(run, sites, toTrainOn, cache);
         if (properties.ownCases() && data.training().isEmpty()) {
             throw SettingsException.refused("--own-cases requires training cases, but the test folders contain"
                     + " none; mark some cases as \"train\" in the manifest, or omit the flag");

@@ -9,6 +9,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,6 +101,19 @@ class SegmenterTaskTest implements SampleInbox {
                 .isEqualTo(score.dice());
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);
+    }
+
+    @Test
+    void keepsTheRealImagesInAPrivateCacheUntilItIsClosed() throws IOException {
+        Path cache = folder.resolve("state/image-cache");
+        try (SegmenterTask task = open("state", true)) {
+            finish(task);
+
+            assertThat(Files.getPosixFilePermissions(cache.resolve("mercy")))
+                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+
+        assertThat(cache).doesNotExist();
     }
 
     @Test
@@ -219,8 +233,10 @@ class SegmenterTaskTest implements SampleInbox {
         var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
 
-        SegmentationData asked = TestFolders.read(run, TestFolders.find(run, properties), properties, true);
-        SegmentationData scoredOn = TestFolders.read(run, TestFolders.find(run, properties), properties, false);
+        SegmentationData asked = TestFolders.read(
+                run, TestFolders.find(run, properties), properties, true, folder.resolve("cache-true"));
+        SegmentationData scoredOn = TestFolders.read(
+                run, TestFolders.find(run, properties), properties, false, folder.resolve("cache-false"));
 
         assertThat(asked.training()).hasSize(40);
         assertThat(scoredOn.training()).isEmpty();
@@ -234,7 +250,8 @@ class SegmenterTaskTest implements SampleInbox {
         String data = folder.resolve("data").toString();
         var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, true))
+        assertThatThrownBy(() -> TestFolders.read(
+                        RUN, TestFolders.find(RUN, properties), properties, true, folder.resolve("cache-true")))
                 .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
     }
 
@@ -244,7 +261,8 @@ class SegmenterTaskTest implements SampleInbox {
         Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, true))
+        assertThatThrownBy(() -> TestFolders.read(
+                        RUN, TestFolders.find(RUN, properties), properties, true, folder.resolve("cache-true")))
                 .hasMessageContainingAll("--own-cases", "manifest", "ADG-503");
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
@@ -21,8 +22,8 @@ import org.asyndgan.imaging.inspect.AnnotationSurvey;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
-import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
@@ -77,21 +78,28 @@ public final class EvaluateCommand implements Runnable {
     @Override
     public void run() {
         LogFile.anywhere();
-        Engine.useThreads(1);
         Instant start = Instant.now();
         SyntheticFolder dataset = new SyntheticFolder(synthetic);
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + synthetic + " and " + data);
             List<TrainingSample> samples = dataset.samples();
             ExperimentSettings settings = settings(dataset, screen);
-            String identity = SyntheticFolder.identity(samples, dataset.run()).strip();
+            String identity = dataset.identity();
             Map<String, String> described = settings.describe();
             described.putAll(Map.of("synthetic", identity, "label-map", labels.rules.toString()));
             ResultFolder cache = new ResultFolder(out.resolve("results"));
             cache.createPrivate();
             cache.requireSettings(described);
 
-            List<UNetScore> scores = train(settings, samples, cache, screen);
+            List<UNetScore> scores;
+            Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
+            try {
+                var real =
+                        SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
+                scores = train(new Comparison(settings, set -> cache, real), settings, samples, screen);
+            } finally {
+                FolderTree.discard(images);
+            }
             RunReport report = RunReport.of(
                     settings.run(),
                     Map.of("data", data.toString(), "synthetic", identity),
@@ -144,9 +152,7 @@ public final class EvaluateCommand implements Runnable {
     }
 
     private static List<UNetScore> train(
-            ExperimentSettings settings, List<TrainingSample> samples, ResultFolder cache, Screen screen) {
-        Comparison comparison =
-                Comparison.ofBaselines(settings.run(), settings.data(), settings.summary(), cache.path());
+            Comparison comparison, ExperimentSettings settings, List<TrainingSample> samples, Screen screen) {
         long total = settings.run().segmentation().steps();
         List<UNetScore> scores = new ArrayList<>();
         for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH)) {

@@ -12,6 +12,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.DatasetForecast;
 import org.asyndgan.cli.plan.DraftSchedule;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
@@ -75,6 +76,7 @@ public final class PlanCommand implements Callable<Integer> {
         int denoisers = DraftSchedule.denoisers(data);
         RunSettings run = DraftSchedule.DEFAULT.applyTo(plan(data, found, flags, out), flags::isGiven, denoisers);
         out.println(DraftSchedule.describe(run, denoisers));
+        DatasetForecast.describe(run, data).forEach(out::println);
         if (found.stream().anyMatch(Warning::spoilsScores)) {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");

@@ -12,7 +12,6 @@ import java.util.Map;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.report.TestSamples;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +47,7 @@ class EvaluateCommandTest {
                 .content()
                 .contains("Dice on own patients")
                 .doesNotContain("other sites");
+        assertThat(root.resolve("out/results/image-cache")).doesNotExist();
         assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
                 .contains("ADG-623", "synthetic was");
     }
@@ -63,7 +63,7 @@ class EvaluateCommandTest {
     void refusesATruncatedDataSet() throws IOException {
         SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
         Path file = dataset.path().resolve("samples.bin");
-        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 2 * SampleFile.bytesPerSample(RUN)));
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 2 * RUN.bytesPerSample()));
 
         assertThat(TinyTraining.refused(evaluate(dataset))).contains("ADG-460", "checksum");
     }

@@ -182,6 +182,33 @@ class SiteProfilesTest {
         assertThat(run.image().mixedBackground()).isEqualTo(patients < 5);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, 6000", "500, 150000"})
+    void planKeepsTheDataSetOfLargeScansPractical(int scans, int slices) throws IOException {
+        new Site().write("a");
+        Path profile = profile("a");
+        Files.writeString(
+                profile,
+                Files.readString(profile)
+                        .replace("\"trainingCases\" : 6", "\"trainingCases\" : " + scans)
+                        .replace("\"trainingImages\" : 12", "\"trainingImages\" : " + slices)
+                        .replace("\"pixelSpacing\" : 10.0", "\"pixelSpacing\" : 0.625"));
+
+        // 8 GiB hold 16,384 slices of 512 x 512 pixels with their masks.
+        assertThat(succeed(planOf(profile)))
+                .contains("about 16384 synthetic images for " + slices + " real ones, 8.0 GiB", "2.3 hours")
+                .contains("Brokers' disk: up to 8.1 GiB");
+    }
+
+    @Test
+    void planPrintsTheSizeOfASmallOrChosenDataSet() throws IOException {
+        new Site().write("a", "b");
+
+        assertThat(succeed(plan("a", "b"))).contains("about 96 synthetic images for 24 real ones");
+        // 2 KiB each.
+        assertThat(succeed(plan("a", "b", "--generator-samples=102400"))).contains("about 102400 ", "200 MiB");
+    }
+
     @Test
     void planStopsAtAChannelInAnotherUnit() throws IOException {
         Site site = new Site();

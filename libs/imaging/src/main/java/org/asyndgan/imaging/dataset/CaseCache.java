@@ -115,6 +115,12 @@ public final class CaseCache {
         return SiteDataset.collect(site, settings, cases::get);
     }
 
+    /** Loads a site without a survey. A cache must be used either always with one or never. */
+    public SiteDataset load(SiteFolder site, ClassTable classes, DatasetSettings settings) {
+        var none = new Survey<>(String.class, loaded -> "", (file, facts) -> {});
+        return load(site, LabelReader.of(site), classes, settings, none);
+    }
+
     /** Keeps the last loaded data set readable until {@link #release}, and its folder until another one is pinned. */
     public void pin() {
         inUse = lastLoaded;

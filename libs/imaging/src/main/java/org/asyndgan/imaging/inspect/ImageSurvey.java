@@ -50,9 +50,10 @@ final class ImageSurvey {
         }
     }
 
-    SiteProfile profile(List<Integer> labels, AnnotationSurvey annotation) {
+    SiteProfile profile(int trainingImages, List<Integer> labels, AnnotationSurvey annotation) {
         return new SiteProfile(
                 trainingCases,
+                trainingImages,
                 annotation.partialCases(),
                 patients.size(),
                 annotation.completePatients(),

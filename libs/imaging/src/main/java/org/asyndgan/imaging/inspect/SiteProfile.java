@@ -18,6 +18,7 @@ import org.asyndgan.imaging.volume.Plane;
  * training cases; a site without any is measured on its other cases. A profile may come from another party, so the
  * constructors throw {@link IllegalArgumentException} for values out of range.
  *
+ * @param trainingImages the annotated pictures or slices of the training cases
  * @param partialCases the training cases with classes that are declared as unlabelled
  * @param completePatients the patients with a training case in which no class is declared as unlabelled
  * @param labels the label values that occur, ascending
@@ -30,6 +31,7 @@ import org.asyndgan.imaging.volume.Plane;
  */
 public record SiteProfile(
         int trainingCases,
+        int trainingImages,
         int partialCases,
         int patients,
         int completePatients,
@@ -53,6 +55,7 @@ public record SiteProfile(
 
     public SiteProfile {
         requireRange("trainingCases", trainingCases, 0, MAX_COUNT);
+        requireRange("trainingImages", trainingImages, 0, MAX_COUNT);
         requireRange("partialCases", partialCases, 0, trainingCases);
         requireRange("patients", patients, 1, MAX_COUNT);
         requireRange("completePatients", completePatients, 0, patients);
@@ -107,6 +110,7 @@ public record SiteProfile(
         var upright = withholdsStatistics || patients < MIN_PATIENTS ? OrientationEvidence.NONE : uprightness;
         return new SiteProfile(
                 trainingCases,
+                trainingImages,
                 partialCases,
                 patients,
                 completePatients,

@@ -118,7 +118,7 @@ final class SiteSurvey {
                 folder,
                 sizes,
                 trainImages,
-                images.profile(List.copyOf(labels.values()), annotation),
+                images.profile(trainImages, List.copyOf(labels.values()), annotation),
                 bits,
                 darkest,
                 brightest,

@@ -7,7 +7,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SampleFile;
 
 /**
  * Disk space for the Kafka log of a local run. The whole log is retained, so that the run can be replayed.
@@ -25,12 +24,17 @@ public record RunDisk(long log, long free) {
 
     /** Estimates the size of a run on this many real images, and reads the free space on the disk of {@code folder}. */
     public static RunDisk of(RunSettings run, int sites, long images, Path folder) {
-        long dataset = DATASET_COPIES * run.samples(images * run.image().views()) * SampleFile.bytesPerSample(run);
+        long dataset = DATASET_COPIES * run.samples(images * run.image().views()) * run.bytesPerSample();
+        return new RunDisk(ofBatches(run, sites) + dataset, free(folder));
+    }
+
+    /** The bytes of all batches and gradients of a run. */
+    static long ofBatches(RunSettings run, int sites) {
         long batch = FloatTensor.elements(run.batchShape());
         // If no site has a denoiser, the draft's steps have ordinary batches.
         long first = Math.max(batch, FloatTensor.elements(run.draftBatchShape()));
         long elements = run.draftSteps() * first + (run.steps() - run.draftSteps()) * batch;
-        return new RunDisk(RunPlan.answersPerStep(run, sites) * elements * BYTES_PER_ELEMENT + dataset, free(folder));
+        return RunPlan.answersPerStep(run, sites) * elements * BYTES_PER_ELEMENT;
     }
 
     /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */

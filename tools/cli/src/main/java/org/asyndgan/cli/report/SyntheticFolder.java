@@ -2,7 +2,7 @@ package org.asyndgan.cli.report;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -39,9 +40,9 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 
 /**
@@ -65,6 +66,9 @@ public record SyntheticFolder(Path path) {
 
     /** nnU-Net normalises per case, so a case needs enough slices to have the statistics of a volume. */
     private static final int SLICES_PER_CASE = 48;
+
+    /** The heap that is reserved per pixel of a case while it is written: its floats, and as much again twice. */
+    private static final int HEAP_PER_PIXEL = 3 * Float.BYTES;
 
     public static SyntheticFolder of(Path run) {
         return new SyntheticFolder(run.resolve("synthetic"));
@@ -115,41 +119,84 @@ public record SyntheticFolder(Path path) {
     }
 
     /**
-     * Reads the samples into memory, exactly as they were generated.
+     * Verifies the checksum, and returns a view of the samples, exactly as they were generated. The view is thread-safe
+     * and reads a sample from disk at each access.
      *
-     * @throws CodedException ADG-460 if they are missing or damaged, ADG-610 if they do not fit beside a U-Net
+     * @throws CodedException ADG-460 if they are missing or damaged
      */
     public List<TrainingSample> samples() {
         RunSettings run = run();
-        Path file = path.resolve(SAMPLES_FILE);
-        try (InputStream in = Files.newInputStream(file)) {
-            int bytes = SampleFile.bytesPerSample(run);
-            long count = Files.size(file) / bytes;
-            SegmentationTraining.memory(run).plusImages(count * bytes).require();
-            List<byte[]> stored = new ArrayList<>();
-            while (stored.size() < count) {
-                stored.add(in.readNBytes(bytes));
+        int bytes = run.bytesPerSample();
+        CRC32C checksum = checksum(run);
+        try (InputStream in = Files.newInputStream(path.resolve(SAMPLES_FILE))) {
+            int count = 0;
+            byte[] sample = new byte[bytes];
+            while (in.readNBytes(sample, 0, bytes) == bytes) {
+                checksum.update(sample);
+                count++;
             }
-            List<TrainingSample> samples = new LazyList<>(stored.size(), i -> SampleFile.decode(stored.get(i), run));
-            if (!Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
+            if (!Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(run, count, checksum))) {
                 throw new IOException("it or " + RUN_FILE + " does not match the checksum in " + ORIGIN_FILE);
             }
-            return samples;
-        } catch (IOException | IllegalArgumentException e) {
-            throw new CodedException(
-                    ErrorCode.OTHER_DATASET,
-                    file + " cannot be read: " + FileErrors.reason(e) + ". Copy the whole data set again.",
-                    e);
+            return new LazyList<>(count, index -> sample(index, run));
+        } catch (IOException e) {
+            throw unreadable(SAMPLES_FILE, e);
         }
     }
 
-    /** Returns one line that identifies a data set: its run, size and checksum. */
-    public static String identity(List<TrainingSample> samples, RunSettings run) {
+    private TrainingSample sample(long index, RunSettings run) {
+        byte[] bytes = new byte[run.bytesPerSample()];
+        try (var file = new RandomAccessFile(path.resolve(SAMPLES_FILE).toFile(), "r")) {
+            file.seek(index * bytes.length);
+            file.readFully(bytes);
+            return SampleFile.decode(bytes, run);
+        } catch (IOException | IllegalArgumentException e) {
+            throw unreadable(SAMPLES_FILE, e);
+        }
+    }
+
+    /** Returns one line that identifies the data set: its run, size and checksum. {@link #samples} verifies it. */
+    public String identity() {
+        try {
+            return Files.readString(path.resolve(ORIGIN_FILE)).strip();
+        } catch (IOException e) {
+            throw unreadable(ORIGIN_FILE, e);
+        }
+    }
+
+    private CodedException unreadable(String file, Exception e) {
+        return new CodedException(
+                ErrorCode.OTHER_DATASET,
+                path.resolve(file) + " cannot be read: " + FileErrors.reason(e) + ". Copy the whole data set again.",
+                e);
+    }
+
+    private static String identity(List<TrainingSample> samples, RunSettings run) {
+        CRC32C checksum = checksum(run);
+        samples.forEach(sample -> checksum.update(SampleFile.encode(sample)));
+        return identity(run, samples.size(), checksum);
+    }
+
+    private static String identity(RunSettings run, int count, CRC32C checksum) {
+        return "run " + run.name() + ", " + count + " images, CRC-32C " + Long.toHexString(checksum.getValue()) + "\n";
+    }
+
+    private static CRC32C checksum(RunSettings run) {
         CRC32C checksum = new CRC32C();
         checksum.update(run.toJson().getBytes(StandardCharsets.UTF_8));
-        samples.forEach(sample -> checksum.update(SampleFile.encode(sample)));
-        return "run " + run.name() + ", " + samples.size() + " images, CRC-32C " + Long.toHexString(checksum.getValue())
-                + "\n";
+        return checksum;
+    }
+
+    /** Writes the part of a data set that {@link #run} and {@link #samples} read. The folder must exist. */
+    public void writeSamples(List<TrainingSample> samples, RunSettings run) throws IOException {
+        CRC32C checksum = checksum(run);
+        try (var out = new CheckedOutputStream(Files.newOutputStream(path.resolve(SAMPLES_FILE)), checksum)) {
+            for (TrainingSample sample : samples) {
+                out.write(SampleFile.encode(sample));
+            }
+        }
+        Files.writeString(path.resolve(RUN_FILE), run.toJson());
+        Files.writeString(path.resolve(ORIGIN_FILE), identity(run, samples.size(), checksum));
     }
 
     /** Fails with ADG-220 if a site's class names contradict the run's. */
@@ -223,12 +270,7 @@ public record SyntheticFolder(Path path) {
                     ? writeOnGrids(writer, whole(samples), run, masks.get())
                     : writeCases(writer, cases(samples, run), run);
             describe(partial, run, cases, /* hasIgnored= */ false);
-            try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
-                for (TrainingSample sample : samples.samples()) {
-                    out.write(SampleFile.encode(sample));
-                }
-            }
-            Files.writeString(partial.resolve(RUN_FILE), run.toJson());
+            new SyntheticFolder(partial).writeSamples(samples.samples(), run);
             Files.writeString(
                     partial.resolve("README.md"), new DataCard(run, samples.first(), cases, scores, appendix).text());
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
@@ -292,8 +334,8 @@ public record SyntheticFolder(Path path) {
         return cases.size();
     }
 
-    /** Writes the cases that are not complete yet, and returns the number of all cases. */
-    private int writeCases(CaseWriter writer, List<Case> cases, RunSettings run) throws IOException {
+    /** Writes the cases that are not complete yet, as many at once as the threads and the heap allow. Returns the number of all cases. */
+    private int writeCases(CaseWriter writer, List<Case> cases, RunSettings run) {
         boolean hasVolumes = run.dataset().hasVolumes();
         int[] missing = IntStream.range(0, cases.size())
                 .filter(i -> !writer.has(caseName(i), ending(run)))
@@ -304,19 +346,31 @@ public record SyntheticFolder(Path path) {
         long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1)
                 + missing.length * (run.channels() + 1L) * MAX_BLOCK;
         requireRoom(
-                bytes + cases.stream().mapToLong(one -> one.samples().size()).sum() * SampleFile.bytesPerSample(run),
+                bytes + cases.stream().mapToLong(one -> one.samples().size()).sum() * run.bytesPerSample(),
                 RunDisk.free(path));
-        for (int i : missing) {
-            List<TrainingSample> slices = cases.get(i).withoutPadding(run);
-            if (hasVolumes) {
-                writer.stack(caseName(i), slices, run.dataset(), run.image().sliceSpacing());
-            } else {
-                TrainingSample sample = slices.get(0);
-                Resize size = cases.get(i).size(run);
-                writer.picture(caseName(i), size.of(sample.image()), size.smoothly(sample.labels()), run.isRgb());
-            }
+        long largest = cases.stream().mapToLong(one -> one.pixels(run)).max().orElse(1);
+        long atOnce = Runtime.getRuntime().maxMemory() / (HEAP_PER_PIXEL * largest * (hasVolumes ? 1 : run.channels()));
+        for (List<Integer> group : LazyList.partition(
+                IntStream.of(missing).boxed().toList(), (int) Math.max(1, Math.min(missing.length, atOnce)))) {
+            ParallelFor.share(group.size(), pixels, (from, to) -> group.subList(from, to)
+                    .forEach(i -> writeCase(writer, caseName(i), cases.get(i), run)));
         }
         return cases.size();
+    }
+
+    private static void writeCase(CaseWriter writer, String name, Case one, RunSettings run) {
+        List<TrainingSample> slices = one.withoutPadding(run);
+        if (!run.dataset().hasVolumes()) {
+            TrainingSample sample = slices.get(0);
+            Resize size = one.size(run);
+            writer.picture(name, size.of(sample.image()), size.smoothly(sample.labels()), run.isRgb());
+            return;
+        }
+        try {
+            writer.stack(name, slices, run.dataset(), run.image().sliceSpacing());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String caseName(int index) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.imaging.dataset.CaseMemory;
@@ -34,7 +35,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         Map<String, List<TrainingSample>> samples = new TreeMap<>();
         for (SiteDataset site : sites) {
             SharedMasks masks = SharedMasks.of(run, site, SimulatedSecret.of(run.seed(), new SiteId(site.site())));
-            int count = (int) Math.ceil(masks.count() * Math.min(1, (double) MAX_BYTES / bytes));
+            int count = countWithin(masks.count(), bytes);
             samples.put(
                     site.site(),
                     EvenlySpaced.of(masks.ids(), count).stream()
@@ -44,8 +45,20 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return new RealReferences(samples);
     }
 
+    /** Takes these samples, or of large sites an evenly spaced part. */
+    static RealReferences of(Map<String, List<TrainingSample>> all, RunSettings run) {
+        long bytes = LazyList.concat(all.values()).size() * CaseMemory.bytesPerSample(run.dataset());
+        Map<String, List<TrainingSample>> samples = new TreeMap<>(all);
+        samples.replaceAll((site, own) -> EvenlySpaced.of(own, countWithin(own.size(), bytes)));
+        return new RealReferences(samples);
+    }
+
+    private static int countWithin(int count, long bytesOfAllSites) {
+        return (int) Math.ceil(count * Math.min(1, (double) MAX_BYTES / bytesOfAllSites));
+    }
+
     List<TrainingSample> samples() {
-        return bySite.values().stream().flatMap(List::stream).toList();
+        return LazyList.concat(bySite.values());
     }
 
     /** Renders a page section with synthetic samples, each above the most similar real image. */

@@ -18,7 +18,7 @@ public final class TrainerReport {
 
     /** Writes the report to the trainer's state folder, or fails with ADG-703. */
     public static void write(TrainerResult result) {
-        RealReferences real = new RealReferences(result.real());
+        RealReferences real = RealReferences.of(result.real(), result.run());
         RunFolder folder = new RunFolder(result.state());
         Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
         RunReport report = RunReport.of(

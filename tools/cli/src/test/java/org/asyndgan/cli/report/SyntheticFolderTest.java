@@ -184,6 +184,15 @@ class SyntheticFolderTest {
     }
 
     @Test
+    void readsEachSampleFromDiskWhenItIsNeeded() throws IOException {
+        SyntheticFolder folder = written(PICTURES, 2);
+        var samples = folder.samples();
+        Files.delete(folder.path().resolve("samples.bin"));
+
+        assertThatThrownBy(() -> samples.get(1)).hasMessageContainingAll("samples.bin", "ADG-460");
+    }
+
+    @Test
     void readsBackTheSamplesAsGeneratedAlthoughItsPicturesAreScaled() {
         RunSettings run = PICTURES.with(Map.of("image.size", 16, "image.sourceSize", 40));
         var sample = TestSamples.sample(run, 0, 2, ORIGIN).toTrainingSample().inEightBits();

@@ -2,9 +2,12 @@ package org.asyndgan.lab.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
+import org.asyndgan.protocol.RunSettings;
 
 /** Generates a CT volume of 512 x 512 pixels per slice: a noisy elliptic body with a labelled organ. */
 final class CtPhantom {
@@ -14,6 +17,14 @@ final class CtPhantom {
     static final double SLICE_MM = 1.5;
 
     private CtPhantom() {}
+
+    /** Returns the settings of a run on such scans at their own resolution. */
+    static RunSettings run(String name) {
+        return RunSettings.DEFAULT
+                .with(Map.of("name", name, "image.size", SIDE, "image.patch", 64))
+                .with(Map.of("image.channels", List.of("CT:-160..240"), "image.labels", List.of(0, 1)))
+                .with(Map.of("image.spacing", PIXEL_MM, "image.sliceSpacing", SLICE_MM, "image.plane", Plane.AXIAL));
+    }
 
     /** Writes the image and its label as .nii.gz. */
     static void write(Path image, Path label, int slices) throws IOException {

@@ -17,7 +17,6 @@ import org.asyndgan.cli.plan.RunDisk;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.run.ManagedWorkers;
-import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.EventData.Drafted;
@@ -95,17 +94,7 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     private static String measure(Path root) throws IOException, InterruptedException {
-        RunSettings run = RunSettings.DEFAULT
-                .with(Map.of("name", "join", "mode", FoldMode.SYNC, "image.size", CtPhantom.SIDE, "image.body", true))
-                .with(Map.of(
-                        "image.channels", List.of("CT:-160..240"), "image.labels", List.of(0, 1), "image.patch", 64))
-                .with(Map.of(
-                        "image.spacing",
-                        CtPhantom.PIXEL_MM,
-                        "image.sliceSpacing",
-                        CtPhantom.SLICE_MM,
-                        "image.plane",
-                        Plane.AXIAL));
+        RunSettings run = CtPhantom.run("join").with(Map.of("mode", FoldMode.SYNC, "image.body", true));
         // The time to join includes the check of a minimal denoiser, but not the minutes of a real training.
         run = run.with(Map.of("draft.steps", 1, "draft.width", 4));
         RunFolder folder = RunFolder.create(root, run.name());

@@ -24,11 +24,18 @@ class SegmentationDataTest {
     @Test
     void realBaselinesTrainOnTheCropsThatTheDiscriminatorSees(@TempDir Path root) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of(
-                "image.size", 8,
-                "image.fit", "crop",
-                "image.loadSize", 32,
-                "image.views", 4,
-                "image.channels", List.of("grey:none")));
+                "image.size",
+                8,
+                "segmentation.depth",
+                1,
+                "image.fit",
+                "crop",
+                "image.loadSize",
+                32,
+                "image.views",
+                4,
+                "image.channels",
+                List.of("grey:none")));
         SiteFolder site = SiteFolder.open(TinySites.in(root, "mercy").get(0));
         SiteDataset images = SiteDataset.load(site, run.classTable(), run.dataset());
         byte[] secret = SimulatedSecret.of(run.seed(), new SiteId("mercy"));
@@ -41,5 +48,8 @@ class SegmentationDataTest {
 
         assertThat(shared.stream().distinct()).hasSizeGreaterThan(images.trainSize());
         assertThat(baseline).map(TrainingSample::labels).containsExactlyInAnyOrderElementsOf(shared);
+        assertThat(SegmentationData.cached(run, List.of(site), List.of("mercy"), root.resolve("cache"))
+                        .training())
+                .isEqualTo(baseline);
     }
 }
