@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
-/** Every setting costs documentation and tests, so adding one is a decision: docs/decisions.md has these numbers. */
+/** Every setting costs documentation and tests, so adding one is a decision. */
 class SettingsCountTest {
 
     /** How a process runs, not what it computes or shares. */
