@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
             "Starts Kafka, a schema registry, a generator, four sites and a segmentation trainer, and writes the"
                     + " synthetic data set and a report to runs/demo."
         },
-        footer = "  ./asyndgan demo --steps 400")
+        footer = "  ./asyndgan demo --steps 1600")
 @MainOptions({"--resume", "--no-baselines", "--steps", "--segmentation-steps", "--mode"})
 public final class DemoCommand implements Callable<Integer> {
 
@@ -31,7 +31,7 @@ public final class DemoCommand implements Callable<Integer> {
             "image.size",
             64,
             "steps",
-            100,
+            400,
             "draft.siteSteps",
             200,
             "draft.width",
@@ -44,7 +44,7 @@ public final class DemoCommand implements Callable<Integer> {
             4);
 
     /** The demo's settings, except for those that follow from its data. */
-    public static final RunSettings DEFAULTS = LocalOptions.DEFAULTS.with(SHORT_RUN);
+    public static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(SHORT_RUN);
 
     @Mixin
     private final LocalOptions options = new LocalOptions(/* fineTunes= */ false);

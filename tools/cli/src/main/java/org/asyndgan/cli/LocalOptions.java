@@ -20,7 +20,6 @@ import org.asyndgan.cli.run.LocalRun;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
-import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
 import picocli.CommandLine.Mixin;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Option;
 
 /** The options and start-up logic shared by {@code demo} and {@code train}. */
 final class LocalOptions {
-
-    static final RunSettings DEFAULTS = RunSettings.DEFAULT.with("mode", FoldMode.SYNC);
 
     @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the run folder (${DEFAULT-VALUE}).")
     Path runs = Path.of("runs");
@@ -90,7 +87,7 @@ final class LocalOptions {
         if (threads < 0) {
             throw new IllegalArgumentException("--threads " + threads + " must be at least 1, or 0 for the default");
         }
-        RunSettings requested = DEFAULTS.with(given);
+        RunSettings requested = RunSettings.DEFAULT.with(given);
         RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
         RunLock lock = RunLock.acquire(runs, requested.name());
         try (lock;

@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import org.asyndgan.protocol.RunSettings;
 import java.nio.file.Path;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
@@ -43,7 +44,7 @@ public final class TrainCommand implements Callable<Integer> {
     private final LocalOptions options = new LocalOptions(/* fineTunes= */ true);
 
     @Mixin
-    private final RunFlags flags = LocalOptions.runFlags(LocalOptions.DEFAULTS)
+    private final RunFlags flags = LocalOptions.runFlags(RunSettings.DEFAULT)
             .showing("from the data", "image.size")
             .showing("chosen to fit --hours", "steps", "draft.size", "draft.width", "draft.steps", "draft.siteSteps");
 
