@@ -31,11 +31,11 @@ def measure(launcher, folder):
         while demo.poll() is None:
             time.sleep(1)
             peak = max(peak, memory(demo.pid))
-            if first_step is None and "Training the generator" in log.read_text():
+            if first_step is None and "The generator learns" in log.read_text():
                 first_step = time.monotonic() - start
     if demo.returncode != 0:
         raise SystemExit(log.read_text())
-    dice = re.search(r"reaches Dice ([\d.]+)", log.read_text())[1]
+    dice = re.search(r"synthetic images only +([\d.]+)", log.read_text())[1]
     return f"first step {first_step:.0f} s, end {time.monotonic() - start:.0f} s, peak {peak:.0f} MiB, Dice {dice}"
 
 

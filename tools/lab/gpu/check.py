@@ -141,7 +141,7 @@ def end_to_end():
     seconds = time.monotonic() - began
     say("replay")
     replayed = begin([*command, "replay", "gpu", *where])()
-    return {"seconds": round(seconds), "output": trained.strip().splitlines()[-6:], "replay": last_line(replayed)}
+    return {"seconds": round(seconds), "output": trained.strip().splitlines()[-15:], "replay": last_line(replayed)}
 
 
 def main():

@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.runtime.RunTask;
 
 /** Trains a site's denoiser, one step per poll. Then it joins the run, and passes all calls on to that task. */
@@ -51,8 +50,7 @@ final class DenoiserTask implements RunTask {
         long part = REPORTS * training.steps() / training.maxSteps();
         if (part != reportedPart) {
             reportedPart = part;
-            String reason = "step " + training.steps() + " of at most " + training.maxSteps();
-            announce.accept(new Participation(ParticipationState.TRAINING, reason));
+            announce.accept(Participation.training(training.steps(), training.maxSteps()));
         }
     }
 

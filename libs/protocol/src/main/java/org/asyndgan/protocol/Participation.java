@@ -1,5 +1,7 @@
 package org.asyndgan.protocol;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -26,8 +28,21 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation STATE_NOT_SAVED = new Participation(
             ParticipationState.PAUSED, "the site cannot save its state (" + ErrorCode.SNAPSHOT_NOT_WRITTEN + ")");
 
+    private static final Pattern TRAINING_STEP = Pattern.compile("step (\\d{1,10}) ");
+
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
+    }
+
+    /** The state of a site whose denoiser has taken {@code step} steps. */
+    public static Participation training(long step, long maxSteps) {
+        return new Participation(ParticipationState.TRAINING, "step " + step + " of at most " + maxSteps);
+    }
+
+    /** The step that was given to {@link #training}, or else 0. */
+    public long trainingStep() {
+        Matcher step = TRAINING_STEP.matcher(reason);
+        return step.lookingAt() ? Long.parseLong(step.group(1)) : 0;
     }
 
     public static Participation failed(ErrorCode code) {

@@ -10,6 +10,7 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunPlan;
+import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Mixin;
         footer = "  ./asyndgan demo --steps 1600")
 @MainOptions({"--resume", "--no-baselines", "--steps", "--segmentation-steps", "--mode"})
 public final class DemoCommand implements Callable<Integer> {
+
+    private static final int SITES = 4;
 
     /** Overrides of the {@code train} defaults: a short run. */
     private static final Map<String, Object> SHORT_RUN = Map.of(
@@ -47,7 +50,7 @@ public final class DemoCommand implements Callable<Integer> {
     public static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(SHORT_RUN);
 
     @Mixin
-    private final LocalOptions options = new LocalOptions(/* fineTunes= */ false);
+    private final LocalOptions options = new LocalOptions(/* isDemo= */ true);
 
     @Mixin
     private final RunFlags flags = LocalOptions.runFlags(DEFAULTS).showing("half of the steps", "draft.steps");
@@ -61,10 +64,16 @@ public final class DemoCommand implements Callable<Integer> {
         return options.execute(given, data(), OptionalDouble.empty());
     }
 
-    /** The demo's drafts already have the full resolution, so they get half of the steps instead of a sixth. */
+    /**
+     * The demo's drafts already have the full resolution, so they get half of the steps instead of a sixth. A sync step
+     * uses an answer from every site, so a sync run needs fewer.
+     */
     private static Map<String, Object> shortRun(Map<String, Object> overrides) {
         Map<String, Object> given = new HashMap<>(SHORT_RUN);
         given.putAll(overrides);
+        if (!overrides.containsKey("steps") && DEFAULTS.with(overrides).mode() == FoldMode.SYNC) {
+            given.put("steps", DEFAULTS.steps() / SITES);
+        }
         given.putIfAbsent("draft.steps", DEFAULTS.with(given).steps() / 2);
         return given;
     }

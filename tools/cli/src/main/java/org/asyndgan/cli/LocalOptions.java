@@ -2,8 +2,10 @@ package org.asyndgan.cli;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.asyndgan.cli.plan.ComputeThreads;
 import org.asyndgan.cli.plan.LocalData;
@@ -64,11 +66,11 @@ final class LocalOptions {
     @Mixin
     private final LivePage page = new LivePage();
 
-    private final boolean fineTunes;
+    private final boolean isDemo;
 
-    /** If {@code fineTunes} is false, the baselines leave out the sites' U-Nets on both kinds of images, which take longest. */
-    LocalOptions(boolean fineTunes) {
-        this.fineTunes = fineTunes;
+    /** The demo trains no U-Nets on both kinds of images, and does not explain what was derived from its data. */
+    LocalOptions(boolean isDemo) {
+        this.isDemo = isDemo;
     }
 
     static RunFlags runFlags(RunSettings defaults) {
@@ -83,6 +85,7 @@ final class LocalOptions {
      * @param given run settings by path, including the name; {@link RunPlan} chooses defaults for some of the rest
      */
     int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
+        Instant start = Instant.now();
         LogFile.anywhere();
         if (threads < 0) {
             throw new IllegalArgumentException("--threads " + threads + " must be at least 1, or 0 for the default");
@@ -106,7 +109,8 @@ final class LocalOptions {
             LogFile.at(folder.log("command"));
             Engine.useThreads(ComputeThreads.settle(
                     folder, threads, Threads.available(), images.sites().size(), screen::note));
-            return new LocalRun(folder, images, screen, page, WorkerFlags::parse).execute();
+            Optional<Instant> deadline = resume ? Optional.empty() : plan.deadline(start);
+            return new LocalRun(folder, images, screen, page, deadline, WorkerFlags::parse).execute(isDemo);
         }
     }
 
@@ -116,7 +120,11 @@ final class LocalOptions {
             LocalData data =
                     LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
-            screen.show(data.inspection(), warnings.accepted());
+            if (isDemo) {
+                data.inspection().requireAccepted(warnings.accepted());
+            } else {
+                screen.show(data.inspection(), warnings.accepted());
+            }
             RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
             if (data.summary().profile().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
@@ -124,7 +132,10 @@ final class LocalOptions {
                 data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
             }
             RunMemory memory = RunMemory.of(run, data.sites().size(), plan.denoisers(run, data));
-            screen.note(memory.describe());
+            if (!isDemo) {
+                RunPlan.describeImages(run, data).forEach(screen::note);
+                screen.note(memory.describe());
+            }
             memory.require();
             LocalStack.requireOpenFiles(data.sites().size());
             RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs)
@@ -152,6 +163,6 @@ final class LocalOptions {
                         + " synthetic images, which makes the comparison unfair; add --no-baselines");
             }
         }
-        return new LocalSettings(data.toString(), labels.rules, !noBaselines, !noBaselines && fineTunes, properties);
+        return new LocalSettings(data.toString(), labels.rules, !noBaselines, !noBaselines && !isDemo, properties);
     }
 }

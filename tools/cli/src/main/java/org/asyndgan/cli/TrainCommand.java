@@ -1,10 +1,10 @@
 package org.asyndgan.cli;
 
-import org.asyndgan.protocol.RunSettings;
 import java.nio.file.Path;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.InitialWeights;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +41,7 @@ public final class TrainCommand implements Callable<Integer> {
     private Path initialWeights;
 
     @Mixin
-    private final LocalOptions options = new LocalOptions(/* fineTunes= */ true);
+    private final LocalOptions options = new LocalOptions(/* isDemo= */ false);
 
     @Mixin
     private final RunFlags flags = LocalOptions.runFlags(RunSettings.DEFAULT)

@@ -36,7 +36,7 @@ class LocalRunIT {
     @BeforeAll
     static void trains() throws IOException {
         tiny = TinyTraining.in(folder);
-        tiny.train("first");
+        tiny.train("first", "--mode=sync");
         first = RunFolder.existing(tiny.runs(), "first");
     }
 

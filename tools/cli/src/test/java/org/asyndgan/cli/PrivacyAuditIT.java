@@ -31,7 +31,7 @@ class PrivacyAuditIT {
         run.write("mercy", 6);
         writeTextures(folder.resolve("data/mercy/images"), 7);
         markHeldOut(folder.resolve("data"), 2);
-        run.train("audited", "--no-baselines", "--no-live", "--accept=all", "--draft-steps=3");
+        run.train("audited", "--mode=sync", "--no-baselines", "--no-live", "--accept=all", "--draft-steps=3");
         Path path = run.runs().resolve("audited");
         List<String> before = inside(path);
 

@@ -3,9 +3,12 @@ package org.asyndgan.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,6 +79,20 @@ record TinyTraining(Path folder) {
         assertThat(execute(output, arguments))
                 .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)
                 .isZero();
+    }
+
+    /** Runs a command that must succeed, and returns the lines that it printed to standard output. */
+    static List<String> printedBy(String... arguments) {
+        PrintStream console = System.out;
+        var printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            succeed(arguments);
+        } finally {
+            System.setOut(console);
+            console.print(printed.toString(StandardCharsets.UTF_8));
+        }
+        return printed.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
     /** Runs a command that must fail, and returns its output. */

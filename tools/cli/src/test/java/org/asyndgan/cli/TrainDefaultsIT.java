@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.NnUNetIntegrity;
 import org.junit.jupiter.api.Test;
@@ -21,33 +22,50 @@ class TrainDefaultsIT {
     void defaultsFitTheWorkersMemoryAndProduceADataSet() throws Exception {
         TinyTraining.in(folder);
 
-        TinyTraining.succeed(
+        List<String> lines = TinyTraining.printedBy(
                 "train",
                 "--data=" + folder.resolve("data"),
                 "--run=defaults",
                 "--runs=" + folder.resolve("runs"),
                 "--image-size=128",
-                "--steps=2",
+                "--steps=6",
+                "--draft-steps=2",
                 "--generator-samples=3",
                 "--segmentation-steps=2",
                 "--no-baselines",
                 "--no-live",
                 "--accept=all");
 
-        // Every step waits for every site, however long that takes.
         assertThat(RunFolder.existing(folder.resolve("runs"), "defaults").run().values())
-                .containsEntry("mode", "SYNC")
+                .containsEntry("mode", "ASYNC")
                 .containsEntry("quorum", 0)
                 .containsEntry("deadline", 0.0);
         JsonNode report = new ObjectMapper()
                 .readTree(folder.resolve("runs/defaults/report.json").toFile());
-        assertThat(report.get("sites").findValuesAsText("gradients")).containsExactly("2", "2");
+        assertThat(report.get("sites").findValues("gradients")).hasSize(2).allMatch(count -> count.asLong() > 0);
         assertThat(report.get("sites").findValues("bytesOut")).hasSize(2).allMatch(bytes -> bytes.asLong() > 0);
-        assertThat(report.get("sites").findValuesAsText("actual")).containsExactly("0.5", "0.5");
+        assertThat(report.get("sites").findValuesAsText("planned")).containsExactly("0.5", "0.5");
         assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(3);
         assertThat(Files.readString(folder.resolve("runs/defaults/report.html")))
                 .contains("nnUNetv2_train", "planned share", "50.0 %");
+
+        RunFolder run = RunFolder.existing(folder.resolve("runs"), "defaults");
+        Path dataset = run.path().resolve("synthetic");
+        assertThat(Files.getLastModifiedTime(dataset.resolve("dataset.json")))
+                .isLessThan(Files.getLastModifiedTime(run.stateOf("segmenter").resolve("network.safetensors")));
+        assertThat(dataset.resolve("README.md")).content().doesNotContain("Not evaluated yet");
+        assertThat(String.join("\n", lines))
+                .containsSubsequence("The data set is written", "Scoring the data set")
+                .doesNotContain("...", "| ---");
+        List<String> ending = lines.subList(lines.lastIndexOf("") + 1, lines.size());
+        assertThat(ending).hasSizeLessThanOrEqualTo(15);
+        assertThat(String.join("\n", ending))
+                .containsSubsequence(
+                        "synthetic images only",
+                        dataset.toString(),
+                        run.report().toString(),
+                        "nnUNetv2_train");
     }
 }

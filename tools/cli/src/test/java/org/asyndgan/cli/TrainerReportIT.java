@@ -27,7 +27,7 @@ class TrainerReportIT {
     @Test
     void comparesSyntheticWithOwnImagesAlsoAfterARestart() throws IOException {
         TinyTraining tiny = TinyTraining.in(folder);
-        tiny.train("first", "--no-baselines", "--no-live");
+        tiny.train("first", "--mode=sync", "--no-baselines", "--no-live");
         Path exported = folder.resolve("generator.safetensors");
         Path generator = RunFolder.existing(tiny.runs(), "first").stateOf("generator");
         TinyTraining.succeed("export", "--average", "--state=" + generator, "--out=" + exported);

@@ -1,6 +1,8 @@
 package org.asyndgan.cli.plan;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,6 +38,9 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
 
     /** The U-Nets only measure the data set, so they are shortened until the GAN has more than half of the time. */
     private static final double MAX_U_NET_SHARE = 0.45;
+
+    /** A run should end within 1.2 times its budget, and needs some of that margin for its report. */
+    private static final double MAX_OVERRUN = 1.1;
 
     private static final double MAX_DATASET_SHARE = 0.2;
     private static final long MIN_SAMPLES = 2000;
@@ -89,9 +94,10 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                         + run.generator().samples() + " images; `asyndgan generate` makes more");
             }
         }
-        notes.accept(DraftSchedule.describe(run, denoisers));
+        if (run.hasDraft() && denoisers == 0) {
+            notes.accept(DraftSchedule.describe(run, denoisers));
+        }
         run = withAugmentation(run, sites, denoisers, images.trainImages());
-        notes.accept(DataSettings.describe(run, images.profile()));
         ProfileChecks.lostClasses(images.profile(), run.dataset()).forEach(warning -> notes.accept(warning.toString()));
         NameCheck.unusedChannels(data.folder(), run.dataset()).forEach(notes);
         if (run.image().body() && !local.withholdsBody()) {
@@ -101,9 +107,22 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                         .ifPresent(notes);
             }
         }
-        notes.accept("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
-                + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));
         return run;
+    }
+
+    /** Describes the settings that follow from the images, which the user should check. */
+    public static List<String> describeImages(RunSettings run, LocalData data) {
+        return List.of(
+                DataSettings.describe(run, data.summary().profile()),
+                "Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
+                        + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));
+    }
+
+    /** The time after which a run that began at {@code start} gives up optional work; empty without {@code --hours}. */
+    public Optional<Instant> deadline(Instant start) {
+        return hours.isEmpty()
+                ? Optional.empty()
+                : Optional.of(start.plusSeconds((long) (MAX_OVERRUN * Math.min(seconds(), Integer.MAX_VALUE))));
     }
 
     /** The number of sites that will train a denoiser. */

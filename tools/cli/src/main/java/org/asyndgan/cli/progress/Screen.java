@@ -5,23 +5,27 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
+import me.tongfei.progressbar.ProgressState;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 
-/** Prints a command's stages with a progress bar, or a line every 4 s if there is no terminal. Thread-safe. */
+/**
+ * Prints a command's stages. A terminal shows one progress bar with the time left below the current stage; other output
+ * gets a line after each of the stage's first three quarters. Thread-safe.
+ */
 public final class Screen implements ExperimentObserver, AutoCloseable {
 
-    private static final Duration LINE_INTERVAL = Duration.ofSeconds(4);
-    private static final Duration MAX_SILENCE = Duration.ofMillis(4500);
-    private static final int MAX_BAR_WIDTH = 160;
+    private static final int PARTS = 4;
+    private static final Duration MIN_LINE_INTERVAL = Duration.ofSeconds(5);
+    private static final int BAR_WIDTH = 24;
+    private static final String ERASE_LINE = "\r\033[K";
 
     private final PrintStream out;
     private final InstantSource clock;
@@ -33,9 +37,8 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     private Instant firstSeen;
 
     private long firstDone;
-    private Instant nextLine;
+    private long printedPart;
     private Instant lastLine;
-    private boolean isClosed;
 
     Screen(PrintStream out, InstantSource clock, boolean isTerminal) {
         this.out = out;
@@ -48,24 +51,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     /** Opens a screen on standard output, in UTF-8 regardless of the locale. */
     public static Screen open() {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        Screen screen = new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
-        screen.watchSilence();
-        return screen;
-    }
-
-    private synchronized void watchSilence() {
-        if (!isClosed) {
-            breakSilence();
-            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(this::watchSilence);
-        }
-    }
-
-    /** Shows that a stage without a progress bar is still running. */
-    synchronized void breakSilence() {
-        if (bar == null && clock.instant().isAfter(lastLine.plus(MAX_SILENCE))) {
-            note("...");
-        }
+        return new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
     }
 
     @Override
@@ -77,6 +63,13 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     @Override
     public synchronized void note(String what) {
         line("  " + what);
+    }
+
+    /** Prints a command's result after an empty line, without the time. */
+    public synchronized void result(List<String> lines) {
+        close();
+        out.println();
+        lines.forEach(out::println);
     }
 
     /**
@@ -93,62 +86,77 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     @Override
     public synchronized void progress(String unit, long done, long total, String details) {
         Instant now = clock.instant();
+        long part = PARTS * done / Math.max(1, total);
         if (firstSeen == null) {
             firstSeen = now;
             firstDone = done;
-            nextLine = now.plus(LINE_INTERVAL);
+            printedPart = part;
         }
+        String status = (done + " of " + total + " " + unit + timeLeft(done, total, now) + "  " + details).strip();
         if (isTerminal) {
-            bar = bar == null ? newBar(unit, done, total) : bar;
-            bar.stepTo(done).setExtraMessage(" " + details);
-        } else if (!now.isBefore(nextLine) || (done >= total && !nextLine.equals(Instant.MAX))) {
-            nextLine = done < total ? now.plus(LINE_INTERVAL) : Instant.MAX;
-            note((unit + " " + done + "/" + total + rate(done, total, now) + "  " + details).strip());
+            bar = bar == null ? newBar(total) : bar;
+            bar.maxHint(total).stepTo(done).setExtraMessage(status);
+        } else if (part > printedPart && done < total && !now.isBefore(lastLine.plus(MIN_LINE_INTERVAL))) {
+            printedPart = part;
+            note(status);
         }
     }
 
+    /** Removes the progress bar. */
     @Override
     public synchronized void close() {
-        isClosed = true;
-        closeBar();
-    }
-
-    private void closeBar() {
         if (bar != null) {
             bar.close();
             bar = null;
+            out.print(ERASE_LINE);
         }
     }
 
-    private String rate(long done, long total, Instant now) {
-        double perSecond = (done - firstDone)
-                * 1000.0
-                / Math.max(1, Duration.between(firstSeen, now).toMillis());
-        String left = done < total ? ", " + time(Math.round((total - done) / perSecond)) + " left" : "";
-        return perSecond > 0 ? String.format(Locale.ROOT, "  %.1f/s", perSecond) + left : "";
+    private String timeLeft(long done, long total, Instant now) {
+        if (done <= firstDone || done >= total) {
+            return "";
+        }
+        double seconds = Duration.between(firstSeen, now).toMillis() / 1000.0;
+        return ", " + time((long) Math.ceil(seconds * (total - done) / (done - firstDone))) + " left";
     }
 
-    private ProgressBar newBar(String unit, long done, long total) {
+    private ProgressBar newBar(long total) {
         return new ProgressBarBuilder()
-                .setTaskName("      ")
                 .setInitialMax(total)
-                .startsFrom(done, Duration.ZERO)
-                .setUnit(" " + unit, 1)
-                .showSpeed()
-                .setMaxRenderedLength(MAX_BAR_WIDTH)
-                .setConsumer(new ConsoleProgressBarConsumer(out))
+                .setUpdateIntervalMillis(500)
+                .continuousUpdate()
+                .setRenderer(Screen::render)
+                .setConsumer(new SameLineConsumer(out))
                 .build();
     }
 
+    private static String render(ProgressState state, int columns) {
+        int filled = (int) (BAR_WIDTH * state.getNormalizedProgress());
+        String text =
+                "         [" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + state.getExtraMessage();
+        return text + " ".repeat(Math.max(0, columns - text.length()));
+    }
+
     private void line(String text) {
-        closeBar();
+        close();
         lastLine = clock.instant();
-        out.println("[" + time(Duration.between(start, clock.instant()).toSeconds()) + "] " + text);
+        out.println("[" + time(Duration.between(start, lastLine).toSeconds()) + "] " + text);
     }
 
     private static String time(long seconds) {
         return seconds < 3600
                 ? String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60)
                 : String.format(Locale.ROOT, "%d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
+    }
+
+    /** Stays on the bar's line when it is closed, so that the next line can take its place. */
+    private static final class SameLineConsumer extends ConsoleProgressBarConsumer {
+
+        SameLineConsumer(PrintStream out) {
+            super(out);
+        }
+
+        @Override
+        public void close() {}
     }
 }

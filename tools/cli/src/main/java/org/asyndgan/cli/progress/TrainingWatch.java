@@ -32,7 +32,7 @@ public final class TrainingWatch {
     private final Map<Class<?>, EventData> latest = new HashMap<>();
     private final Set<String> maskWarnings = new LinkedHashSet<>();
     private final NavigableMap<Long, Drafted> drafts = new TreeMap<>();
-    private final Map<SiteId, String> training = new TreeMap<>();
+    private final Map<SiteId, Long> denoiserSteps = new TreeMap<>();
     private long step;
 
     public void see(RunEvent event) {
@@ -52,8 +52,11 @@ public final class TrainingWatch {
             maskWarnings.addAll(alerts.messages());
         } else if (data instanceof SiteChanged change) {
             Participation now = change.participation();
-            training.compute(
-                    change.site(), (site, before) -> now.is(ParticipationState.TRAINING) ? now.reason() : null);
+            if (now.is(ParticipationState.TRAINING)) {
+                denoiserSteps.put(change.site(), now.trainingStep());
+            } else {
+                denoiserSteps.replace(change.site(), Long.MAX_VALUE);
+            }
         } else if (data instanceof Drafted drafted) {
             steps.clear();
             drafts.tailMap(event.step()).clear();
@@ -90,9 +93,11 @@ public final class TrainingWatch {
         return List.copyOf(maskWarnings);
     }
 
-    /** The progress of each site that is training its denoiser, in its own words. */
-    public Map<SiteId, String> sitesInTraining() {
-        return Collections.unmodifiableMap(training);
+    /** The step of each site that has begun to train a denoiser. One that has ended, even early, has {@code maxSteps}. */
+    public List<Long> denoiserSteps(long maxSteps) {
+        return denoiserSteps.values().stream()
+                .map(own -> Math.min(own, maxSteps))
+                .toList();
     }
 
     /** The draft network's loss by step. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunMemory;
@@ -85,6 +86,14 @@ public record RunReport(
                         + flaws.map(ImageArtifacts::text).orElse("")
                         + training.map(GanSummary::text).orElse(""))
                 .strip();
+    }
+
+    /** The image artefacts and the warnings about the new masks, which the user must read before using the data set. */
+    public List<String> alarms() {
+        return Stream.concat(
+                        flaws.map(ImageArtifacts::text).filter(text -> !text.isEmpty()).stream(),
+                        training.stream().flatMap(gan -> gan.warnings().stream()))
+                .toList();
     }
 
     /**

@@ -49,11 +49,12 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
  * <p>A run on volumes gives NIfTI files. A run on pictures gives one PNG case per sample, at the
- * size of a real picture. Padding is removed. The folder is written as {@code NAME.part}, renamed when complete and never changed.
+ * size of a real picture. Padding is removed. The folder is written as {@code NAME.part} and renamed when complete. After that only its data card changes.
  */
 public record SyntheticFolder(Path path) {
 
     private static final String RUN_FILE = "run.json";
+    private static final String CARD_FILE = "README.md";
     private static final String ORIGIN_FILE = "origin.txt";
 
     /** The cases are rescaled or converted to other units, so the samples are also kept exactly as generated. */
@@ -272,9 +273,24 @@ public record SyntheticFolder(Path path) {
             describe(partial, run, cases, /* hasIgnored= */ false);
             new SyntheticFolder(partial).writeSamples(samples.samples(), run);
             Files.writeString(
-                    partial.resolve("README.md"), new DataCard(run, samples.first(), cases, scores, appendix).text());
+                    partial.resolve(CARD_FILE), new DataCard(run, samples.first(), cases, scores, appendix).text());
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /**
+     * Replaces the data card of a data set that was written from these samples by one with their scores.
+     *
+     * @throws CodedException ADG-712 if the card cannot be written
+     */
+    public void addScores(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
+        RunSettings run = describing(samples, requested);
+        var card = new DataCard(run, samples.first(), cases(samples, run).size(), scores, "");
+        try {
+            AtomicFile.write(path.resolve(CARD_FILE), file -> Files.writeString(file, card.text()));
+        } catch (IOException e) {
             throw unwritable(e);
         }
     }

@@ -30,6 +30,7 @@ final class Baselines implements AutoCloseable {
     private final Map<String, Long> steps = new ConcurrentHashMap<>();
     private final RunSettings run;
     private Comparison comparison;
+    private int onRealImages;
 
     Baselines(RunSettings run) {
         this.run = run;
@@ -42,6 +43,7 @@ final class Baselines implements AutoCloseable {
         for (TrainingSet set : TrainingSet.baselines(data.siteNames())) {
             scores.add(CompletableFuture.supplyAsync(() -> score(set, List.of()), threads));
         }
+        onRealImages = scores.size();
     }
 
     /** Adds each site's U-Net on both kinds of images. The samples must stay readable until this is closed. */
@@ -71,6 +73,12 @@ final class Baselines implements AutoCloseable {
     /** The total number of training steps so far. */
     long steps() {
         return steps.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Whether the U-Nets on real images have their scores, and if asked also those on both kinds. Rethrows a failure. */
+    boolean areDone(boolean withCombined) {
+        return finished().size() == count()
+                || (!withCombined && scores.subList(0, onRealImages).stream().allMatch(CompletableFuture::isDone));
     }
 
     /** Returns the scores available so far, and rethrows the exception of any failed training. */

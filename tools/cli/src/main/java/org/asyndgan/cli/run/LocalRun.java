@@ -4,19 +4,19 @@ import static org.asyndgan.cli.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.cli.run.ManagedWorkers.SEGMENTER;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
-import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -29,9 +29,6 @@ import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.evaluation.ScoreTable;
-import org.asyndgan.segmentation.evaluation.Utility;
-import org.asyndgan.segmentation.worker.SegmentationTrainer;
 
 /**
  * Executes one run on this machine from its start to its report.
@@ -50,6 +47,7 @@ public final class LocalRun {
     private final LocalData data;
     private final Screen screen;
     private final LivePage page;
+    private final Optional<Instant> deadline;
     private final RunRecorder recorder;
     private final LocalStack stack;
     private final LocalWorkers workers;
@@ -59,18 +57,25 @@ public final class LocalRun {
     private final StopSignal stop;
     private final Thread archiving = new Thread(() -> ClassArchive.ofWorkers().make(), "class-archive");
 
-    /** Prepares a run whose settings have been saved in {@code folder}. The parser reads a worker's command line. */
+    /**
+     * Prepares a run whose settings have been saved in {@code folder}.
+     *
+     * @param deadline the time after which the run no longer waits for the U-Nets on both kinds of images
+     * @param parser reads a worker's command line
+     */
     public LocalRun(
             RunFolder folder,
             LocalData data,
             Screen screen,
             LivePage page,
+            Optional<Instant> deadline,
             Function<List<String>, WorkerArguments> parser) {
         this.folder = folder;
         this.run = folder.run();
         this.data = data;
         this.screen = screen;
         this.page = page;
+        this.deadline = deadline;
         this.recorder = new RunRecorder(run, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
         this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser, screen::note);
@@ -85,10 +90,12 @@ public final class LocalRun {
     /**
      * Starts or resumes the run. Call it only once.
      *
+     * @param isDemo whether to suggest training on the user's images next, rather than nnU-Net on these
      * @return the exit code: 0 if the report was written, 130 if a signal stopped the run
      * @throws CodedException if a worker fails, a site pauses itself, or the folder cannot be written
      */
-    public int execute() {
+    public int execute(boolean isDemo) {
+        RunOutcome outcome;
         try (stop;
                 stack;
                 workers;
@@ -97,20 +104,25 @@ public final class LocalRun {
             try (RunTail<RunEvent> events = RunTail.events(link, run, data.siteIds());
                     RunTail<Preview> previews = RunTail.previews(link, run)) {
                 BooleanSupplier read = () -> recorder.add(events.poll(), previews.poll());
-                trainGan(read);
+                prepare(read);
+                startBackgroundWork();
+                trainGenerator(read);
                 // The baselines read the samples, so they must stop first.
                 try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
                         baselines) {
-                    trainUNets(read, samples);
-                    report(samples);
+                    SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
+                    synthetic.write(samples, run, List.of());
+                    screen.note("The data set is written, and ready to use: " + RunOutcome.shown(synthetic.path()));
+                    outcome = report(samples, trainUNets(read, samples));
                 }
             } finally {
                 endArchiving(); // must run before stop.close() lets the JVM exit
             }
-            return 0;
         } catch (CancellationException e) {
             return STOPPED;
         }
+        screen.result(outcome.lines(isDemo));
+        return 0;
     }
 
     private void endArchiving() {
@@ -124,7 +136,7 @@ public final class LocalRun {
 
     /** Starts the run and waits until the generator publishes it. If the run is finished, workers exit at once. */
     private void start() {
-        screen.stage("Starting Kafka, the schema registry, the generator and the sites");
+        screen.stage("Starting Kafka, the central generator and the sites, all on this machine");
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();
         try (RunCatalog catalog = new RunCatalog(link)) {
@@ -132,59 +144,60 @@ public final class LocalRun {
         }
     }
 
-    private void trainGan(BooleanSupplier read) {
-        screen.stage("The sites prepare their images, share their masks and warm up their discriminators");
-        await(read, () -> recorder.areSitesTraining() || recorder.areMasksBegun() || hasReached(1));
-        if (!recorder.areMasksBegun() && !hasReached(1)) {
-            screen.stage("The sites train their denoisers, for at most " + run.denoiserSteps() + " steps each");
-            await(read, () -> {
-                recorder.showSiteTraining(screen);
-                return recorder.areMasksBegun() || hasReached(1);
-            });
+    /** Follows what precedes the generator's first step: the sites' denoisers, and the new masks. */
+    private void prepare(BooleanSupplier read) {
+        BooleanSupplier areSitesReady = () -> recorder.areMasksBegun() || hasReached(1);
+        await(read, () -> recorder.areDenoisersBegun() || areSitesReady.getAsBoolean());
+        if (!areSitesReady.getAsBoolean()) {
+            screen.stage("Each site trains a denoiser on its own images");
+            await(read, () -> recorder.showDenoisers(screen) || areSitesReady.getAsBoolean());
+            screen.stage("Each site checks that its denoiser has not memorised those images");
+            await(read, areSitesReady);
         }
         if (!hasReached(1)) {
-            screen.stage("Making the new masks, and checking them against the real ones");
+            screen.stage("The generator makes new masks from the shapes in the sites' masks");
             await(read, () -> {
                 recorder.showMasks(screen);
                 return hasReached(1);
             });
         }
         folder.markBegun();
-        // Start these after the first step, so that they do not delay it.
-        workers.start(SEGMENTER);
+    }
+
+    /** Starts what the generator does not need. This follows its first step, so as not to delay that. */
+    private void startBackgroundWork() {
         page.start(workers);
         // The class archive speeds up later starts, but is not worth its cost in a short run on few cores.
         if (run.steps() >= LONG_RUN_STEPS || Runtime.getRuntime().availableProcessors() > 2) {
             archiving.start();
         }
         if (folder.local().baselines()) {
-            screen.note("Training baseline U-Nets on the real images in the background");
             baselines.start(data, folder);
             baselines.useCores(
                     Runtime.getRuntime().availableProcessors() - data.sites().size());
         }
+    }
+
+    private void trainGenerator(BooleanSupplier read) {
         long draftSteps = recorder.hasDraft() ? run.draftSteps() : 0;
         if (draftSteps > 0) {
-            showSteps(read, "the draft network", 0, draftSteps, recorder::draftStatus);
+            screen.stage("The generator learns to draft an image for a mask, from the denoisers' answers");
+            showSteps(read, 0, draftSteps);
         }
-        showSteps(
-                read,
-                draftSteps > 0 ? "the refiner" : "the paper's network",
-                draftSteps,
-                run.steps(),
-                recorder::status);
-        screen.stage("Generating the data set");
+        screen.stage("The generator learns " + (draftSteps > 0 ? "to refine its drafts" : "to make an image for a mask")
+                + ", from the gradients of the sites' discriminators");
+        showSteps(read, draftSteps, run.steps());
+        screen.stage("The generator makes the synthetic images");
         await(read, () -> {
             recorder.showPublishing(screen);
             return workers.isDone(GENERATOR);
         });
     }
 
-    private void showSteps(BooleanSupplier read, String network, long from, long to, Supplier<String> status) {
-        screen.stage("Training the generator, " + network + ": " + (to - from) + " "
-                + run.mode().name().toLowerCase(Locale.ROOT) + " steps");
+    private void showSteps(BooleanSupplier read, long from, long to) {
+        String unit = run.mode().name().toLowerCase(Locale.ROOT) + " steps";
         await(read, () -> {
-            screen.progress("steps", Math.max(0, Math.min(to, recorder.step()) - from), to - from, status.get());
+            screen.progress(unit, Math.max(0, Math.min(to, recorder.step()) - from), to - from, "");
             return hasReached(to);
         });
     }
@@ -193,19 +206,33 @@ public final class LocalRun {
         return recorder.step() >= step || workers.isDone(GENERATOR);
     }
 
-    private void trainUNets(BooleanSupplier read, SampleFile samples) {
+    /** Returns the scores, starting with that of the U-Net on the synthetic images. */
+    private List<UNetScore> trainUNets(BooleanSupplier read, SampleFile samples) {
+        workers.start(SEGMENTER);
         if (folder.local().fineTuning()) {
             baselines.addCombined(data, samples.samples());
         }
-        screen.stage("Training a U-Net on the synthetic images"
-                + (folder.local().fineTuning() ? ", and fine-tuning one per site on its own" : ""));
+        screen.stage(
+                baselines.count() == 0
+                        ? "Scoring the data set: a U-Net learns to segment from it"
+                        : "Scoring the data set: " + (baselines.count() + 1)
+                                + " U-Nets learn to segment, from synthetic or from real images");
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
         await(read, () -> {
             long done = baselines.steps() + (workers.isDone(SEGMENTER) ? each : recorder.segmentationStep());
             screen.progress("steps", done, each * (baselines.count() + 1), "");
-            return baselines.finished().size() == baselines.count() && workers.isDone();
+            boolean isLate = deadline.filter(Instant.now()::isAfter).isPresent();
+            return baselines.areDone(/* withCombined= */ !isLate) && workers.isDone();
         });
+        List<UNetScore> scores = new ArrayList<>(baselines.finished());
+        if (scores.size() < baselines.count()) {
+            screen.note("To keep to --hours, " + (baselines.count() - scores.size())
+                    + " of the U-Nets on both kinds of images are left out; `./asyndgan evaluate` trains them");
+        }
+        baselines.close();
+        scores.add(0, UNetScore.read(folder.stateOf(SEGMENTER).resolve("score.json")));
+        return scores;
     }
 
     /** Polls until {@code isOver} is true and {@code read} returns false, meaning that no records are left. */
@@ -231,25 +258,12 @@ public final class LocalRun {
         }
     }
 
-    private void report(SampleFile samples) {
+    private RunOutcome report(SampleFile samples, List<UNetScore> scores) {
         screen.stage("Writing the report");
-        List<UNetScore> scores = new ArrayList<>(baselines.finished());
-        scores.add(0, UNetScore.read(folder.stateOf(SEGMENTER).resolve("score.json")));
-        SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
-
-        synthetic.write(samples, run, scores);
-        screen.note(
-                recorder.writeReport(folder, scores, samples, stack.broker()).verdict());
-        Utility.of(scores).markdown().lines().forEach(screen::note);
-        if (scores.get(0).score().classes().size() > 1) {
-            new ScoreTable(scores).byClass().markdown().lines().forEach(screen::note);
-        }
-        screen.note("Report: " + folder.report());
-        screen.note("For more cases: ./asyndgan generate --cases 100 --out more --generator "
-                + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME));
-        screen.note("The U-Net is " + folder.stateOf(SEGMENTER).resolve(SegmentationTrainer.NETWORK_FILE)
-                + "; to use it: ./asyndgan segment --predict IMAGES --out masks --weights " + folder.path());
-        screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
-        screen.note(synthetic.nnUNet(synthetic.run()));
+        SyntheticFolder.of(folder.path()).addScores(samples, run, scores);
+        List<String> warnings =
+                recorder.writeReport(folder, scores, samples, stack.broker()).alarms();
+        warnings.forEach(screen::note);
+        return new RunOutcome(folder, scores, warnings.size());
     }
 }

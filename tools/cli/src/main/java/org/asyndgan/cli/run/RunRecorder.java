@@ -4,13 +4,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
@@ -47,11 +45,10 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.Picture;
 
-/** Records the events and previews of a local run, and builds its status line and report from them. */
+/** Records the events and previews of a local run, and builds its progress and report from them. */
 final class RunRecorder {
 
     private static final int PREVIEWS_SHOWN = 6;
-    private static final int SITES_SHOWN = 2;
 
     private final RunSettings run;
     private final LocalData data;
@@ -90,46 +87,21 @@ final class RunRecorder {
         return watch.latest(Drafted.class).isPresent();
     }
 
-    boolean areSitesTraining() {
-        return !watch.sitesInTraining().isEmpty();
+    boolean areDenoisersBegun() {
+        return !watch.denoiserSteps(run.denoiserSteps()).isEmpty();
     }
 
-    /** Shows how many sites are ready, and how far the others have trained their denoisers. */
-    void showSiteTraining(Screen screen) {
-        Map<SiteId, String> training = watch.sitesInTraining();
-        int sites = data.sites().size();
-        screen.progress(
-                "sites",
-                (long) sites - training.size(),
-                sites,
-                training.entrySet().stream()
-                        .limit(SITES_SHOWN)
-                        .map(site -> site.getKey() + " " + site.getValue())
-                        .collect(Collectors.joining(", ")));
-    }
-
-    /** Returns a status line with the draft network's latest loss. */
-    String draftStatus() {
-        OptionalDouble loss = watch.latest(Drafted.class).map(Drafted::loss).orElse(OptionalDouble.empty());
-        return loss.isPresent() ? String.format(Locale.ROOT, "loss %.3f", loss.getAsDouble()) : "";
+    /** Shows the steps of all sites' denoisers together, and returns whether all have been taken. */
+    boolean showDenoisers(Screen screen) {
+        List<Long> steps = watch.denoiserSteps(run.denoiserSteps());
+        long done = steps.stream().mapToLong(Long::longValue).sum();
+        screen.progress("steps", done, steps.size() * run.denoiserSteps(), "");
+        return done == steps.size() * run.denoiserSteps();
     }
 
     /** The step of the U-Net, which is 0 until it trains. */
     long segmentationStep() {
         return watch.latest(Trained.class).map(Trained::step).orElse(0L);
-    }
-
-    /** Returns a status line with each site's latest adversarial loss. */
-    String status() {
-        StringBuilder line = new StringBuilder();
-        for (SiteId site : data.siteIds()) {
-            Map.Entry<Long, SiteStep> last = watch.steps(site).lastEntry();
-            if (last != null) {
-                line.append(String.format(
-                        Locale.ROOT, "%s %.2f ", site, last.getValue().adversarialLoss()));
-            }
-        }
-        return line.toString().strip();
     }
 
     boolean areMasksBegun() {

@@ -21,49 +21,54 @@ class ScreenTest {
     private final Screen screen = new Screen(new PrintStream(written, true, StandardCharsets.UTF_8), clock, false);
 
     @Test
-    void showsTheRemainingTimeOfAStage() {
+    void printsALineWithTheTimeLeftAfterEachOfThreeQuarters() {
         screen.stage("Training");
-        screen.progress("steps", 0, 100, "");
-        now = now.plus(TEN_SECONDS);
-        screen.progress("steps", 20, 100, "loss 0.50");
-
-        assertThat(lines()).containsExactly("[0:00] Training", "[0:10]   steps 20/100  2.0/s, 0:40 left  loss 0.50");
-    }
-
-    @Test
-    void printsTheEndOfAStageAtOnce() {
-        screen.stage("Comparing");
-        screen.progress("steps", 0, 100, "");
-        now = now.plus(TEN_SECONDS);
-        screen.progress("steps", 20, 100, "");
-        screen.progress("steps", 100, 100, "");
+        for (int step = 0; step <= 100; step++) {
+            screen.progress("steps", step, 100, "loss 0.50");
+            now = now.plus(TEN_SECONDS);
+        }
 
         assertThat(lines())
                 .containsExactly(
-                        "[0:00] Comparing",
-                        "[0:10]   steps 20/100  2.0/s, 0:40 left",
-                        "[0:10]   steps 100/100  10.0/s");
+                        "[0:00] Training",
+                        "[4:10]   25 of 100 steps, 12:30 left  loss 0.50",
+                        "[8:20]   50 of 100 steps, 8:20 left  loss 0.50",
+                        "[12:30]   75 of 100 steps, 4:10 left  loss 0.50");
+    }
+
+    @Test
+    void printsNoProgressOfAShortStage() {
+        screen.stage("Comparing");
+        screen.progress("steps", 0, 100, "");
+        now = now.plusSeconds(1);
+        screen.progress("steps", 50, 100, "");
+
+        assertThat(lines()).containsExactly("[0:00] Comparing");
     }
 
     @Test
     void measuresTheRateOfAResumedRunFromItsFirstNewStep() {
         screen.stage("Training");
-        screen.progress("steps", 80, 100, "");
+        screen.progress("steps", 60, 100, "");
         now = now.plus(TEN_SECONDS);
-        screen.progress("steps", 90, 100, "");
+        screen.progress("steps", 80, 100, "");
 
-        assertThat(lines()).last().isEqualTo("[0:10]   steps 90/100  1.0/s, 0:10 left");
+        assertThat(lines()).last().isEqualTo("[0:10]   80 of 100 steps, 0:10 left");
     }
 
     @Test
-    void aQuietStageShowsThatItIsStillRunning() {
-        screen.stage("Reading");
-        screen.breakSilence();
-        now = now.plusSeconds(5);
-        screen.breakSilence();
-        screen.breakSilence();
+    void aTerminalShowsABarThatTheNextLineReplaces() {
+        var terminal = new Screen(new PrintStream(written, true, StandardCharsets.UTF_8), clock, true);
 
-        assertThat(lines()).containsExactly("[0:00] Reading", "[0:05]   ...");
+        terminal.progress("steps", 0, 100, "");
+        now = now.plus(TEN_SECONDS);
+        terminal.progress("steps", 25, 100, "");
+        terminal.note("Live page");
+
+        assertThat(written.toString(StandardCharsets.UTF_8))
+                .contains("[######------------------] 25 of 100 steps, 0:30 left")
+                .endsWith("\r\033[K[0:10]   Live page\n")
+                .containsOnlyOnce("\n");
     }
 
     private List<String> lines() {

@@ -13,7 +13,6 @@ import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
@@ -62,14 +61,14 @@ class TrainingWatchTest {
 
     @Test
     void followsASitesOwnTrainingWithoutANote() {
-        var training = event(new SiteChanged(MERCY, new Participation(ParticipationState.TRAINING, "step 5")));
+        var training = event(new SiteChanged(MERCY, Participation.training(5, 20)));
 
         watch.see(training);
-        assertThat(watch.sitesInTraining()).isEqualTo(Map.of(MERCY, "step 5"));
+        assertThat(watch.denoiserSteps(20)).containsExactly(5L);
         assertThat(TrainingWatch.noteOf(training)).isEmpty();
 
         watch.see(event(new SiteChanged(MERCY, Participation.JOINED)));
-        assertThat(watch.sitesInTraining()).isEmpty();
+        assertThat(watch.denoiserSteps(20)).containsExactly(20L);
     }
 
     @Test

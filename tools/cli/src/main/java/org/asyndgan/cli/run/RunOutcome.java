@@ -1,0 +1,110 @@
+package org.asyndgan.cli.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.evaluation.Estimate;
+import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.segmentation.evaluation.Utility;
+
+/**
+ * What a local run prints last, in at most 15 lines: the scores, the files, and what to try next.
+ *
+ * @param scores starting with that of the U-Net on the synthetic images
+ * @param warnings the number of warnings that were printed before
+ */
+record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings) {
+
+    /** Returns the lines, with a last suggestion that suits the command. */
+    List<String> lines(boolean isDemo) {
+        List<String> lines = new ArrayList<>(dice());
+        if (warnings > 0) {
+            lines.add("Read the " + (warnings == 1 ? "warning" : warnings + " warnings")
+                    + " above before you use the data set.");
+        }
+        SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
+        lines.add("The synthetic data set is in " + shown(synthetic.path()));
+        lines.add("The report, with pictures, is " + shown(folder.report()));
+        lines.add("What to try next:");
+        lines.add(
+                row("generate more cases", "./asyndgan generate --generator " + shown(folder.path()) + " --out more"));
+        lines.add(row(
+                "segment new images",
+                "./asyndgan segment --weights " + shown(folder.path()) + " --predict DIR --out masks"));
+        lines.add(
+                isDemo
+                        ? row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)")
+                        : row("train nnU-Net", synthetic.nnUNet(synthetic.run())));
+        return lines;
+    }
+
+    private List<String> dice() {
+        Utility utility = Utility.of(scores);
+        List<String> lines = new ArrayList<>();
+        lines.add("Dice score (overlap with the true masks, 1 is perfect) on " + utility.patients() + " real test "
+                + (utility.patients() == 1 ? "patient," : "patients,"));
+        lines.add("of a U-Net trained on");
+        for (Utility.Overall one : utility.overall()) {
+            boolean isSynthetic = one.name().equals(TrainingSet.ASYNDGAN.name());
+            lines.add(row(isSynthetic ? "synthetic images only" : "all real images", withInterval(one.dice())));
+        }
+        DoubleSummaryStatistics single = scores.stream()
+                .filter(score -> score.trainedOn().kind() == Kind.OWN)
+                .mapToDouble(UNetScore::dice)
+                .summaryStatistics();
+        if (single.getCount() == 1) {
+            lines.add(row("the site's real images", decimal(single.getMin())));
+        } else if (single.getCount() > 1) {
+            lines.add(row(
+                    "one site's real images",
+                    decimal(single.getMin()) + " to " + decimal(single.getMax()) + ", depending on the site"));
+            lines.addAll(onOwnPatients(utility));
+        }
+        return lines;
+    }
+
+    /** The comparison that favours a single site, which its score on all sites' patients would hide. */
+    private static List<String> onOwnPatients(Utility utility) {
+        List<Utility.Choice> tested = utility.sites().stream()
+                .map(Utility.Site::ownPatients)
+                .filter(choice -> !Double.isNaN(choice.syntheticMinusOwn().value()))
+                .toList();
+        if (tested.isEmpty()) {
+            return List.of();
+        }
+        return List.of("On a site's own patients, its real images give " + mean(tested, Utility.Choice::own)
+                + " on average, and the synthetic ones " + mean(tested, Utility.Choice::synthetic) + ".");
+    }
+
+    private static String mean(List<Utility.Choice> sites, Function<Utility.Choice, Estimate> dice) {
+        return decimal(sites.stream().map(dice).mapToDouble(Estimate::value).sum() / sites.size());
+    }
+
+    private static String withInterval(Estimate dice) {
+        String interval = " (95 % interval " + decimal(dice.low()) + " to " + decimal(dice.high()) + ")";
+        return decimal(dice.value()) + (Double.isNaN(dice.low()) ? "" : interval);
+    }
+
+    private static String decimal(double dice) {
+        return TextTable.decimal(dice, 3);
+    }
+
+    private static String row(String name, String value) {
+        return String.format(Locale.ROOT, "  %-24s%s", name, value);
+    }
+
+    /** Returns a path as one word of a shell command, relative to the working directory if it lies within that. */
+    static String shown(Path path) {
+        Path here = Path.of("").toAbsolutePath();
+        String text = (path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path).toString();
+        return text.matches("[\\w/.-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,76 @@
+package org.asyndgan.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
+import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
+import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.junit.jupiter.api.Test;
+
+class RunOutcomeTest {
+
+    private static final List<String> SITES = List.of("a", "b", "c", "d");
+    private static final RunFolder DEMO = new RunFolder(Path.of("runs/demo").toAbsolutePath());
+
+    @Test
+    void theDemoEndsWithItsScoresItsFilesAndWhatToTryNext() {
+        List<UNetScore> scores = new ArrayList<>(
+                List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8), uNet(TrainingSet.REAL_ALL, site -> 0.85)));
+        for (TrainingSet set : TrainingSet.of(Kind.OWN, SITES)) {
+            // On all patients: (0.9 + 3 x 0.1) / 4 = 0.3 for site a, and (0.9 + 3 x 0.3) / 4 = 0.45 for the others.
+            double elsewhere = set.owner().equals("a") ? 0.1 : 0.3;
+            scores.add(uNet(set, site -> site.equals(set.owner()) ? 0.9 : elsewhere));
+        }
+
+        List<String> lines = new RunOutcome(DEMO, scores, 2).lines(/* isDemo= */ true);
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 100);
+        assertThat(String.join("\n", lines))
+                .containsSubsequence(
+                        "20 real test patients",
+                        "synthetic images only   0.800 (95 % interval 0.800 to 0.800)",
+                        "all real images         0.850",
+                        "one site's real images  0.300 to 0.450",
+                        "own patients, its real images give 0.900 on average, and the synthetic ones 0.800",
+                        "2 warnings",
+                        " runs/demo/synthetic",
+                        " runs/demo/report.html",
+                        "./asyndgan generate --generator runs/demo ",
+                        "./asyndgan train --data");
+    }
+
+    @Test
+    void namesNoBaselineThatWasNotTrained() {
+        var outcome = new RunOutcome(DEMO, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8)), 0);
+
+        assertThat(String.join("\n", outcome.lines(/* isDemo= */ true))).doesNotContain("real images", "warning");
+    }
+
+    @Test
+    void quotesAPathThatAShellWouldSplit() {
+        assertThat(RunOutcome.shown(Path.of("/data/Ann's runs"))).isEqualTo("'/data/Ann'\\''s runs'");
+    }
+
+    /** A U-Net that scores the same on all five patients of a site. */
+    private static UNetScore uNet(TrainingSet trainedOn, ToDoubleFunction<String> diceAtSite) {
+        Map<String, List<PatientScore>> patients = new TreeMap<>();
+        for (String site : SITES) {
+            long hits = Math.round(1000 * diceAtSite.applyAsDouble(site));
+            var pixels = new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000);
+            var result = new PatientScore.Result(pixels, 1, new ObjectMetrics(1, 1));
+            patients.put(site, Collections.nCopies(5, new PatientScore(Map.of("255", result), 1)));
+        }
+        return UNetScore.of(trainedOn, 96, patients);
+    }
+}
