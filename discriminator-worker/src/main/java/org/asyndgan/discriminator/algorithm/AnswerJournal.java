@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.InputHashChain;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
@@ -68,7 +68,7 @@ public final class AnswerJournal {
         AnswerJournal journal = new AnswerJournal(Optional.of(file), run, engine);
         if (!Files.exists(file)) {
             try {
-                AtomicFile.writePrivate(file, Arrays.copyOf(Header.EMPTY.bytes(), journal.fileBytes()));
+                PrivateFiles.write(file, Arrays.copyOf(Header.EMPTY.bytes(), journal.fileBytes()));
             } catch (IOException e) {
                 throw unusable(file, e);
             }

@@ -116,7 +116,8 @@ public final class AuditLog {
         return file;
     }
 
-    Path sibling(String suffix) {
+    /** Returns the path of another of the site's files in the state folder, which differs from the log in its suffix. */
+    public Path sibling(String suffix) {
         return file.resolveSibling(PREFIX + site + suffix);
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
@@ -60,7 +60,7 @@ public record MaskExamples(Path folder) {
             return;
         }
         try {
-            FolderTree.createPrivate(folder);
+            PrivateFiles.createFolder(folder);
             PngFile.write(file(run.name()), render(masks, ClassColours.of(run, masks.get(0))));
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("Cannot save the example masks run={} because={}", run.name(), FileErrors.reason(e));

@@ -24,7 +24,7 @@ import org.asyndgan.protocol.RunSettings;
 /**
  * The current effect of all entries of an audit log. Its size depends on the number of runs, not of entries. Thread-safe.
  *
- * <p>An approval is bound to the run file and to its <i>terms</i>: the site's settings and a fingerprint of its data. It
+ * <p>An approval is bound to the run file and to its <i>terms</i>: the site's settings, its list of files and a fingerprint of their images. It
  * ends when the run is closed, replaced or declined. Only a person's approval ends a decline. A decline also ends all
  * automatic approvals, because the centre may have opened the same run under another name.
  */
@@ -36,8 +36,9 @@ public final class SiteHistory {
     /** By name, in the order of their latest reviews. */
     private final Map<String, Run> runs = new LinkedHashMap<>();
 
-    // These four are keyed by the run file's hash, so that they outlast a replacement of the file.
+    // These five are keyed by the run file's hash, so that they outlast a replacement of the file.
     private final Set<String> declinedFiles = new HashSet<>();
+    private final Map<String, Map<String, String>> approvedTerms = new HashMap<>();
     private final Map<String, String> sharedData = new HashMap<>();
     private final Map<String, Map<String, String>> sent = new HashMap<>();
     private final Map<String, String> denoisers = new HashMap<>();
@@ -117,6 +118,7 @@ public final class SiteHistory {
             return;
         }
         run.approval = Optional.of(approval);
+        approvedTerms.put(approval.sha256(), approval.details());
         run.decision = describe(approval);
         approvedReviews.removeIf(earlier -> hasSameTerms(earlier, run.seen));
         approvedReviews.add(0, run.seen);
@@ -191,6 +193,16 @@ public final class SiteHistory {
     public synchronized Optional<AuditEntry> approval(String name, String sha256, Map<String, String> terms) {
         return openRun(name, sha256).flatMap(run -> run.approval).filter(entry -> entry.details()
                 .equals(terms));
+    }
+
+    /** The terms of a run file's latest approval, even if that has ended; empty if it was never approved. */
+    public synchronized Optional<Map<String, String>> approvedTerms(String sha256) {
+        return Optional.ofNullable(approvedTerms.get(sha256));
+    }
+
+    /** The terms of the latest approval of each run file. */
+    public synchronized List<Map<String, String>> approvedTerms() {
+        return List.copyOf(approvedTerms.values());
     }
 
     /** Whether the site has joined a run and has published no decline since. */

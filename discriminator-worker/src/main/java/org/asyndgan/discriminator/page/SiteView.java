@@ -38,6 +38,11 @@ public final class SiteView {
         refusals.put(run, message);
     }
 
+    /** Forgets why the site could not read its files for a run. */
+    public synchronized void clearRefusal(String run) {
+        refusals.remove(run);
+    }
+
     synchronized Map<String, String> refusals() {
         return new TreeMap<>(refusals);
     }

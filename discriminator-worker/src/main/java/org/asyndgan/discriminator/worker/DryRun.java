@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
@@ -106,7 +106,8 @@ final class DryRun {
         CaseCache cache = SiteImages.cache(state, site + ".dry-run");
         try {
             List<String> lines = new ArrayList<>(SiteImages.names(properties, state, run));
-            lines.add(write(folder, SiteImages.read(properties, state, cache, run, 0), progress));
+            lines.add(write(
+                    folder, SiteImages.read(properties, SiteImages.list(properties, state), cache, run, 0), progress));
             return String.join("\n", lines);
         } finally {
             cache.discard();
@@ -175,7 +176,7 @@ final class DryRun {
                     training.result().map(TrainedDenoiser::closest).orElse(List.of());
             for (int i = 0; i < closest.size(); i++) {
                 byte[] png = Drawing.image(closest.get(i).sideBySide(), run.isRgb());
-                AtomicFile.writePrivate(folder.resolve("reconstruction-" + (i + 1) + ".png"), png);
+                PrivateFiles.write(folder.resolve("reconstruction-" + (i + 1) + ".png"), png);
             }
             return training.description()
                     + (closest.isEmpty()

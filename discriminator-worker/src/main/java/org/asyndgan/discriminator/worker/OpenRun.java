@@ -13,7 +13,6 @@ import org.asyndgan.discriminator.worker.SiteRuns.Announcement;
 import org.asyndgan.discriminator.worker.SiteRuns.Refusal;
 import org.asyndgan.discriminator.worker.SiteRuns.Review;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -24,6 +23,9 @@ final class OpenRun {
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(5);
     private static final int MAX_DOUBLINGS = 7;
+
+    /** Someone may be waiting for the site to notice that its approved files are back. */
+    private static final Duration MAX_BACKOFF_FOR_CHANGED_FILES = Duration.ofSeconds(40);
 
     private final RunSettings settings;
     private final String sha256;
@@ -57,15 +59,35 @@ final class OpenRun {
         reviewed = next;
     }
 
-    /** Whether the site has left only until it can load its data again. */
+    /** Whether the site waits for an obstacle to go away, and reviews the run again meanwhile. */
     boolean isTemporarilyRefused() {
-        return review() instanceof Refusal refusal && refusal.participation().is(ParticipationState.LEFT);
+        return review() instanceof Refusal refusal
+                && refusal.participation().state().mayTakePart();
     }
 
     /** Whether a temporary refusal is old enough to be reviewed again; the delay doubles with each retry. */
-    boolean isRetryDue(Instant now) {
-        Duration backoff = MIN_BACKOFF.multipliedBy(1L << Math.min(retries, MAX_DOUBLINGS));
-        return isTemporarilyRefused() && now.isAfter(reviewed.at().plus(backoff));
+    boolean isRetryDue(Instant now, SiteHistory history) {
+        Duration age = Duration.between(reviewed.at(), now);
+        if (awaitsFiles(history) && age.compareTo(MAX_BACKOFF_FOR_CHANGED_FILES) > 0) {
+            return true;
+        }
+        return isTemporarilyRefused()
+                && age.compareTo(MIN_BACKOFF.multipliedBy(1L << Math.min(retries, MAX_DOUBLINGS))) > 0;
+    }
+
+    /** Whether the site would continue if the approved files were restored. */
+    private boolean awaitsFiles(SiteHistory history) {
+        if (history.isDeclined(settings.name(), sha256)) {
+            return false;
+        }
+        if (review() instanceof Refusal refusal) {
+            return refusal.participation().equals(SiteRuns.DATA_CHANGED);
+        }
+        String offered = ApprovedFiles.fileName(review().terms());
+        return !history.approvedTerms(sha256)
+                .map(ApprovedFiles::fileName)
+                .orElse(offered)
+                .equals(offered);
     }
 
     boolean wasResumedSinceReview(SiteHistory history) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.LocalSite;
@@ -50,6 +51,11 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
      * @param state the state folder, which must not contain the ledger
      */
     static SiteFolder list(SiteProperties properties, Path state) {
+        return checked(properties, state, () -> SiteFolder.open(Path.of(properties.data())));
+    }
+
+    /** Like {@link #list}, for cases that need not come from a scan of the folder. */
+    static SiteFolder checked(SiteProperties properties, Path state, Supplier<SiteFolder> cases) {
         if (properties
                 .ledger()
                 .filter(ledger -> ledger.startsWith(state.toAbsolutePath().normalize()))
@@ -64,9 +70,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             throw SettingsException.refused("label-map " + mapping + " names another site than " + properties.name()
                     + ", so it would not apply; remove the prefix SITE: from this site's rules, and the other rules");
         }
-        SiteFolder folder = SiteFolder.open(Path.of(properties.data()))
-                .named(properties.name())
-                .with(mapping);
+        SiteFolder folder = cases.get().named(properties.name()).with(mapping);
         folder.require(Split.TRAIN, 1);
         boolean lacksPatient = folder.cases(Split.TRAIN).stream()
                 .anyMatch(files -> files.patient().isEmpty());
@@ -86,9 +90,10 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     }
 
     /** Loads the images or throws a {@link CodedException}. {@code heldBytes} is the heap used by another run. */
-    static SiteImages read(SiteProperties properties, Path state, CaseCache cache, RunSettings run, long heldBytes) {
+    static SiteImages read(
+            SiteProperties properties, SiteFolder cases, CaseCache cache, RunSettings run, long heldBytes) {
         try {
-            return load(properties, state, cache, run, heldBytes);
+            return load(properties, cases, cache, run, heldBytes);
         } catch (OutOfMemoryError e) {
             throw new CodedException(
                     ErrorCode.OUT_OF_MEMORY,
@@ -99,9 +104,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     }
 
     private static SiteImages load(
-            SiteProperties properties, Path state, CaseCache cache, RunSettings run, long heldBytes) {
+            SiteProperties properties, SiteFolder cases, CaseCache cache, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
-        SiteFolder folder = list(properties, state).numberedAs(run.classTable());
+        SiteFolder folder = cases.numberedAs(run.classTable());
         DatasetFolder alone = new DatasetFolder(Path.of(properties.data()), List.of(folder));
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
         channels.findings().forEach(finding -> LOG.warn("{}", finding));
@@ -162,6 +167,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
                 && (coded instanceof SettingsException
                         || coded.code() == ErrorCode.OUT_OF_MEMORY
                         || coded.code() == ErrorCode.CACHE_UNUSABLE
+                        || coded.code() == ErrorCode.STATE_FOLDER_UNUSABLE
                         || coded.code() == ErrorCode.STYLE_WITHOUT_CHANNEL
                         || !Files.isDirectory(Path.of(properties.data())))) {
             return coded;

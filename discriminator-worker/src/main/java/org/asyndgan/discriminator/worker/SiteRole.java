@@ -4,14 +4,17 @@ import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
@@ -25,6 +28,8 @@ import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.FileList;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -59,6 +64,26 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     /** The task of a run that is no longer selected. It is closed immediately. */
     private static final RunTask NO_TASK = () -> 0;
 
+    /** Errors that a stray, half-copied or unreadable file can cause in any run. */
+    private static final Set<ErrorCode> FOLDER_FAULTS = EnumSet.of(
+            ErrorCode.DATA_FOLDER_MISSING,
+            ErrorCode.NO_SITES,
+            ErrorCode.NO_IMAGES,
+            ErrorCode.UNPAIRED_FILE,
+            ErrorCode.SIZE_MISMATCH,
+            ErrorCode.IMAGE_UNREADABLE,
+            ErrorCode.TOO_FEW_CASES,
+            ErrorCode.MANIFEST_FILE_MISSING,
+            ErrorCode.MANIFEST_INVALID,
+            ErrorCode.DUPLICATE_CASE,
+            ErrorCode.DATA_WARNINGS,
+            ErrorCode.DATASET_JSON_INVALID,
+            ErrorCode.NIFTI_INVALID,
+            ErrorCode.GRID_MISMATCH,
+            ErrorCode.DICOM_INVALID,
+            ErrorCode.CACHE_UNUSABLE,
+            ErrorCode.STATE_FOLDER_UNUSABLE);
+
     private final String session = UUID.randomUUID().toString();
     private final EffectiveSettings settings;
     private final SiteProperties properties;
@@ -70,6 +95,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SiteDecisions decisions;
     private final SiteRuns runs;
     private final CaseCache cache;
+    private final ApprovedFiles files;
     private final boolean servesOneRun;
 
     /** The result of the latest review. */
@@ -102,10 +128,14 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         this.view = view;
         this.policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), arguments.runFlags());
         this.link = link;
-        try {
-            SiteImages.list(properties, state);
-        } catch (RuntimeException e) {
-            throw SiteImages.withoutFileNames(properties, e);
+        this.files = new ApprovedFiles(Path.of(properties.data()), cache, decisions.log());
+        // With an open run the worker must start in any case, to serve it or to tell the centre why it cannot.
+        if (decisions.log().history().openRuns().isEmpty()) {
+            try {
+                SiteImages.list(properties, state);
+            } catch (RuntimeException e) {
+                throw SiteImages.withoutFileNames(properties, e);
+            }
         }
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
         this.decisions = decisions;
@@ -148,27 +178,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         try {
             policy.check(run);
             run.requireNetworksFit();
-            SiteImages images = readImages(run);
-            PreparedRun prepared = prepare(images);
-            lastReviewed = Optional.of(prepared);
-            SharedMasks masks = prepared.masks();
-            Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
-                    .statement(book(folder).epsilon(properties.privacyDelta())));
-            Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
-            terms.put("data.images", Integer.toString(masks.images()));
-            terms.put("data.patients", Long.toString(images.patientCount()));
-            terms.put(SiteRuns.DATA_FINGERPRINT, images.dataset().fingerprint());
-            // The ids change with the site's secret, which also determines the crops.
-            terms.put("masks.first-id", masks.ids().get(0));
-            return new SiteRuns.Offer(
-                    DryRun.disclosure(
-                            properties,
-                            images,
-                            images.denoiserPlan(properties, masks, secret),
-                            masks.manifest(
-                                    session, Participation.JOINED, properties.initialCopyCheck(), privacy, false)),
-                    terms,
-                    prepared.examples());
+            return reviewFiles(run);
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error = e instanceof CodedException coded
                     ? coded
@@ -182,6 +192,102 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                     };
             return new SiteRuns.Refusal(participation, error.getMessage());
         }
+    }
+
+    /** An approved run is reviewed with its approved files. Until the site joins, a change needs only a new approval. */
+    private SiteRuns.Review reviewFiles(RunSettings run) {
+        Optional<FileList> approved = files.approvedFor(run);
+        List<String> changes = approved.map(FileList::changes).orElse(List.of());
+        files.recordChanges(run, changes);
+        if (approved.isPresent() && changes.isEmpty()) {
+            return offer(run, approved.get());
+        }
+        if (approved.isEmpty()) {
+            return offer(run, reading(run, files::current));
+        }
+        Optional<SiteRuns.Offer> again = sharedData(run).isEmpty()
+                ? Optional.of(offer(run, reading(run, files::current)))
+                : offerAgain(run, approved.get());
+        view.refusedRun(run.name(), "Changes since the approval: " + Listing.some(changes));
+        String changed =
+                "Approved files are missing or have changed; they are listed in " + files.changesFile(run) + ".";
+        if (again.isPresent()) {
+            SiteRuns.Offer offer = again.get();
+            String advice = changed + " Restore them, or approve the run again with the files as they are now.\n";
+            return new SiteRuns.Offer(advice + offer.message(), offer.terms(), offer.examples());
+        }
+        return new SiteRuns.Refusal(
+                SiteRuns.DATA_CHANGED,
+                changed + " Restore them, and the site continues within a minute. To withdraw, decline the run.");
+    }
+
+    /** Offers changed files for a new approval if the training images are still those whose masks the centre has. */
+    private Optional<SiteRuns.Offer> offerAgain(RunSettings run, FileList approved) {
+        try {
+            return approved.updated()
+                    .filter(list -> list.changes().isEmpty())
+                    .map(list -> offer(run, list))
+                    .filter(offer -> sharedData(run).equals(Optional.of(offer.data())));
+        } catch (CodedException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private SiteRuns.Offer offer(RunSettings run, FileList list) {
+        // Loading may evict the images that the page shows.
+        if (heldBytes == 0) {
+            view.releaseImages();
+        }
+        SiteImages images = reading(
+                run,
+                () -> SiteImages.read(
+                        properties,
+                        SiteImages.checked(properties, state, () -> files.open(list)),
+                        cache,
+                        run,
+                        heldBytes));
+        PreparedRun prepared = prepare(images);
+        lastReviewed = Optional.of(prepared);
+        SharedMasks masks = prepared.masks();
+        Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
+                .statement(book(folder).epsilon(properties.privacyDelta())));
+        Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
+        terms.put("data.images", Integer.toString(masks.images()));
+        terms.put("data.patients", Long.toString(images.patientCount()));
+        terms.put(SiteRuns.DATA_FINGERPRINT, images.dataset().fingerprint());
+        terms.put(ApprovedFiles.TERM, files.save(list));
+        // The ids change with the site's secret, which also determines the crops.
+        terms.put("masks.first-id", masks.ids().get(0));
+        view.clearRefusal(run.name());
+        return new SiteRuns.Offer(
+                DryRun.disclosure(
+                                properties,
+                                images,
+                                images.denoiserPlan(properties, masks, secret),
+                                masks.manifest(
+                                        session, Participation.JOINED, properties.initialCopyCheck(), privacy, false))
+                        + noteOnAddedFiles(run, list),
+                terms,
+                prepared.examples());
+    }
+
+    private static String noteOnAddedFiles(RunSettings run, FileList list) {
+        int added = list.addedFiles();
+        if (added == 0) {
+            return "";
+        }
+        LOG.info("Ignoring files that were added after the approval run={} files={}", run.name(), added);
+        return "\nThe data folder has gained " + (added == 1 ? "1 file, which is" : added + " files, which are")
+                + " ignored in this run. The next run uses the folder as it is then.";
+    }
+
+    @Override
+    public boolean hasChangedFiles(RunSettings run) {
+        return files.approvedFor(run).filter(list -> !list.changes().isEmpty()).isPresent();
+    }
+
+    private Optional<String> sharedData(RunSettings run) {
+        return decisions.log().history().sharedData(SiteDecisions.sha256(run));
     }
 
     /** Applies the policy's rules about the data, unless the same run and data have already passed them. */
@@ -200,18 +306,16 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         return new PreparedRun(images, masks, properties.effectiveCopyCheck());
     }
 
-    /** Once the site has joined a run, the run is known to fit, and the centre would treat a decline as a withdrawal. */
+    /** A fault of the folder or the disk says nothing about the run, so the site waits for its repair. */
     private Participation cannotLoad(RunSettings run, ErrorCode code) {
-        if (decisions.log().history().sharedData(SiteDecisions.sha256(run)).isPresent()) {
-            return switch (code) {
-                // The folder is readable, but some of its files have been deleted.
-                case UNPAIRED_FILE, MANIFEST_FILE_MISSING, TOO_FEW_CASES, CHANNEL_MISMATCH -> SiteRuns.DATA_CHANGED;
-                default ->
-                    new Participation(ParticipationState.LEFT, "cannot load its data at the moment (" + code + ")");
-            };
+        String reason = "cannot load its data at the moment (" + code + ")";
+        if (sharedData(run).isPresent()) {
+            return new Participation(ParticipationState.LEFT, reason);
         }
-        return new Participation(
-                ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
+        return FOLDER_FAULTS.contains(code)
+                ? new Participation(ParticipationState.AWAITING_APPROVAL, reason)
+                : new Participation(
+                        ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
     }
 
     /** Most failures are only logged, because a run whose topics were deleted must not stop work on another run. */
@@ -219,8 +323,9 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
         try (SiteLink topics = new SiteLink(link, run, properties.site())) {
             if (!onlyIfFirst || !topics.hasManifest()) {
-                topics.present(announcement.manifest(properties.site(), session));
-                decisions.published(run, announcement.participation());
+                SiteRuns.Announcement sent = topics.hasSharedMasks() ? announcement.ofMember() : announcement;
+                topics.present(sent.manifest(properties.site(), session));
+                decisions.published(run, sent.participation());
             }
             return true;
         } catch (TransportException e) {
@@ -296,6 +401,9 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         account.map(own -> own.training().identity()).orElse("off"));
         // Fails now, not after the denoiser's training, if the folder belongs to another training.
         new SnapshotFolder(folder, identity, warning -> {}).requireSameTraining();
+        if (sharedData(run).isEmpty() && sent.count() == 0) {
+            discardIfOfOtherData(folder.resolve(DenoiserTraining.FOLDER), identity);
+        }
         DenoiserTraining training = context.own(DenoiserTraining.open(
                 images.denoiserPlan(properties, site.masks(), secret),
                 snapshots(folder.resolve(DenoiserTraining.FOLDER), identity, telemetry.ofTraining()),
@@ -324,6 +432,19 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 : new DenoiserTask(training, telemetry, runs::announceTraining, () -> unlessAbandoned(context, join));
     }
 
+    /** The files may have changed, and been approved again, while the site was training its denoiser. */
+    private static void discardIfOfOtherData(Path denoiser, TrainingIdentity identity) {
+        try {
+            new SnapshotFolder(denoiser, identity, warning -> {}).requireSameTraining();
+        } catch (CodedException e) {
+            if (e.code() != ErrorCode.OTHER_TRAINING) {
+                throw e;
+            }
+            LOG.info("Training the denoiser from the start, because the approved data or settings have changed");
+            FolderTree.discard(denoiser);
+        }
+    }
+
     private static SnapshotSchedule snapshots(
             Path folder, TrainingIdentity identity, SnapshotSchedule.Observer observer) {
         var store = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
@@ -347,13 +468,10 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         return account.map(LedgerAccount::state).orElseGet(() -> LedgerState.readOrEmpty(ledger));
     }
 
-    private SiteImages readImages(RunSettings run) {
-        // Loading may evict the images that the page shows.
-        if (heldBytes == 0) {
-            view.releaseImages();
-        }
+    /** Shows an error of reading the data on the site's page, and throws it without file names. */
+    private <T> T reading(RunSettings run, Supplier<T> read) {
         try {
-            return SiteImages.read(properties, state, cache, run, heldBytes);
+            return read.get();
         } catch (RuntimeException e) {
             view.refusedRun(run.name(), String.valueOf(e.getMessage()));
             throw SiteImages.withoutFileNames(properties, e);

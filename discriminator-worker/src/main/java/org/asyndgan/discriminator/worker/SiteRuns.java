@@ -7,6 +7,8 @@ import static org.asyndgan.protocol.ParticipationState.LEFT;
 import static org.asyndgan.protocol.ParticipationState.PAUSED;
 import static org.asyndgan.protocol.ParticipationState.TRAINING;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -27,6 +29,7 @@ import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -46,8 +49,10 @@ final class SiteRuns implements RunSelector {
     /** The term of an {@link Offer} that identifies the images and labels. */
     static final String DATA_FINGERPRINT = "data.fingerprint";
 
-    static final Participation DATA_CHANGED =
-            new Participation(DECLINED, "withdrawn, because the site's data has changed since it joined");
+    static final Participation DATA_CHANGED = new Participation(
+            PAUSED,
+            "approved files are missing or have changed, and the site's staff must restore them or decline the run ("
+                    + ErrorCode.APPROVED_FILES_CHANGED + ")");
 
     /** Errors that affect only one run and would recur on every restart. */
     private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(
@@ -62,6 +67,9 @@ final class SiteRuns implements RunSelector {
 
     /** While nothing else changes, runs are evaluated at this interval, which also paces repeats of rejected manifests. */
     private static final int EVALUATION_MILLIS = 5000;
+
+    /** The active run trains on cached images, so its files are compared with their list at this interval. */
+    private static final Duration FILE_CHECK_INTERVAL = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
@@ -91,6 +99,8 @@ final class SiteRuns implements RunSelector {
 
     /** The size of the audit log when {@link #sending} last found consent. */
     private long checkedEntries;
+
+    private Instant filesCheckedAt = Instant.MIN;
 
     private boolean isShutDown;
 
@@ -124,6 +134,7 @@ final class SiteRuns implements RunSelector {
         }
         if (active.isPresent()) {
             leaveIfObsolete();
+            leaveIfFilesHaveChanged();
             if (!target().is(JOINED)) {
                 return Optional.empty();
             }
@@ -165,6 +176,16 @@ final class SiteRuns implements RunSelector {
             setTarget(new Participation(LEFT, "the run is no longer open"));
         } else if (run.wasResumedSinceReview(log.history())) {
             setTarget(RunFacts.PAUSED_BY_PERSON);
+        }
+    }
+
+    /** The next activation reviews the run, and so finds out what has changed. */
+    private void leaveIfFilesHaveChanged() {
+        if (target().is(JOINED) && clock.instant().isAfter(filesCheckedAt.plus(FILE_CHECK_INTERVAL))) {
+            if (site.hasChangedFiles(active.orElseThrow().run())) {
+                setTarget(DATA_CHANGED);
+            }
+            filesCheckedAt = clock.instant();
         }
     }
 
@@ -217,8 +238,9 @@ final class SiteRuns implements RunSelector {
     private boolean ensureReviewed(RunSettings run) {
         OpenRun known = runs.get(run);
         boolean isOpen = log.history().isOpen(run.name(), SiteDecisions.sha256(run));
-        boolean isCurrent =
-                known != null && !known.wasResumedSinceReview(log.history()) && !known.isRetryDue(clock.instant());
+        boolean isCurrent = known != null
+                && !known.wasResumedSinceReview(log.history())
+                && !known.isRetryDue(clock.instant(), log.history());
         if (isActive(run) || (isOpen && isCurrent)) {
             return true;
         }
@@ -240,7 +262,9 @@ final class SiteRuns implements RunSelector {
         if (review instanceof Offer offer && shared.isPresent() && !shared.get().equals(offer.data())) {
             review = new Refusal(
                     DATA_CHANGED,
-                    "The site's data has changed since it joined, so it has withdrawn. Restore the files and restart the worker, or ask the centre for a run with a new name.");
+                    "The site's images or labels are no longer read as they were when it joined. Restore its files and settings, or decline the run.");
+        } else if (review instanceof Refusal refusal) {
+            review = withoutDecline(run, refusal);
         }
         recordReview(run, review);
         var reviewed = new OpenRun.Reviewed(review, resumptions, approvals, clock.instant());
@@ -250,6 +274,17 @@ final class SiteRuns implements RunSelector {
             runs.put(run, new OpenRun(run, reviewed));
         }
         justRead = Optional.of(run);
+    }
+
+    /** Only a person may decline a run once it has been approved, so the site waits for one instead. */
+    private Refusal withoutDecline(RunSettings run, Refusal refusal) {
+        String sha256 = SiteDecisions.sha256(run);
+        if (!refusal.participation().is(DECLINED)
+                || log.history().approvedTerms(sha256).isEmpty()) {
+            return refusal;
+        }
+        ParticipationState waiting = log.history().sharedData(sha256).isPresent() ? PAUSED : AWAITING_APPROVAL;
+        return new Refusal(new Participation(waiting, refusal.participation().reason()), refusal.message());
     }
 
     /** Throws ADG-434 if a new run cannot be recorded, because it could be neither counted nor approved. */
@@ -312,10 +347,10 @@ final class SiteRuns implements RunSelector {
             log.tryAppend(entry(run.settings(), AuditEvent.STATE, state.toString()));
         }
         String text = state.toString();
-        if (state.is(AWAITING_APPROVAL)) {
-            text += "; decide with `asyndgan runs show " + name + "` or on the site's page";
-        } else if (run.review() instanceof Refusal refusal && !refusal.message().equals(state.reason())) {
+        if (run.review() instanceof Refusal refusal && !refusal.message().equals(state.reason())) {
             text += "; " + refusal.message();
+        } else if (state.is(AWAITING_APPROVAL)) {
+            text += "; decide with `asyndgan runs show " + name + "` or on the site's page";
         }
         boolean needsAttention = state.is(LEFT) ? run.isTemporarilyRefused() : !state.is(JOINED) && !state.is(TRAINING);
         (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
@@ -333,6 +368,7 @@ final class SiteRuns implements RunSelector {
         if (!justRead.equals(Optional.of(run)) || runs.get(run).wasApprovedSinceReview(log.history())) {
             review(run);
         }
+        filesCheckedAt = clock.instant();
         return updateActive().is(JOINED);
     }
 
@@ -412,7 +448,7 @@ final class SiteRuns implements RunSelector {
     void giveUp(RunSettings run, CodedException error) {
         if (ERRORS_OF_ONE_RUN.contains(error.code())) {
             Participation state = error.code() == ErrorCode.OTHER_MASKS_SHARED
-                    ? new Participation(DECLINED, DATA_CHANGED.reason() + " (" + error.code() + ")")
+                    ? new Participation(PAUSED, "its masks differ from those that it has shared (" + error.code() + ")")
                     : Participation.failed(error.code());
             runs.get(run).fail(state);
             setTarget(state);
@@ -433,6 +469,13 @@ final class SiteRuns implements RunSelector {
     public Optional<String> waitingFor() {
         if (log.history().pause().isPresent()) {
             return Optional.of("someone at the site to resume it, with `asyndgan runs resume` or on its page");
+        }
+        for (OpenRun run : runs.values()) {
+            boolean isDeclined = log.history().isDeclined(run.settings().name(), SiteDecisions.sha256(run.settings()));
+            if (run.isTemporarilyRefused() && !isDeclined) {
+                return Optional.of("someone at the site to solve the problem with run "
+                        + run.settings().name() + ", or to decline it");
+            }
         }
         return runs.values().stream()
                 .filter(run -> run.announced()
@@ -466,6 +509,9 @@ final class SiteRuns implements RunSelector {
         /** Looks for changes in the site's files, and checks a run against its policy, data, memory and budget. */
         Review review(RunSettings run);
 
+        /** Whether a file that was approved for a run is missing or has changed. */
+        boolean hasChangedFiles(RunSettings run);
+
         /**
          * Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one.
          *
@@ -476,6 +522,16 @@ final class SiteRuns implements RunSelector {
 
     /** The content of a state-only manifest. */
     record Announcement(Participation participation, boolean hasCopyAlarm) {
+
+        /**
+         * Replaces the worker's own decline by a pause, for a site whose masks the centre has. The centre would take it
+         * for a withdrawal, and a worker that has lost its state folder does not know that it has joined.
+         */
+        Announcement ofMember() {
+            return participation.is(DECLINED) && !participation.equals(RunFacts.DECLINED_BY_PERSON)
+                    ? new Announcement(new Participation(PAUSED, participation.reason()), hasCopyAlarm)
+                    : this;
+        }
 
         SiteManifest manifest(SiteId site, String session) {
             return hasCopyAlarm

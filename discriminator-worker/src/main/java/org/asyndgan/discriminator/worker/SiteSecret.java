@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.protocol.SiteId;
 
 /**
@@ -61,7 +61,7 @@ public final class SiteSecret {
 
     private static void write(Path file, byte[] secret) {
         try {
-            AtomicFile.writePrivate(file, HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII));
+            PrivateFiles.write(file, HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw unusable(file, FileErrors.reason(e), e);
         }

@@ -312,6 +312,11 @@ class HostileLogSimulation {
         }
 
         @Override
+        public boolean hasChangedFiles(RunSettings run) {
+            return false;
+        }
+
+        @Override
         public SiteRuns.Review review(RunSettings run) {
             return new SiteRuns.Offer("2 masks", Map.of(SiteRuns.DATA_FINGERPRINT, "data"), List.of());
         }

@@ -183,7 +183,8 @@ class SiteImagesTest {
 
     private SiteImages read(RunSettings run, long heldBytes) {
         Path state = folder.resolve("state");
-        return SiteImages.read(properties(), state, SiteImages.cache(state, "mercy"), run, heldBytes);
+        return SiteImages.read(
+                properties(), SiteImages.list(properties(), state), SiteImages.cache(state, "mercy"), run, heldBytes);
     }
 
     /** Returns the error of a refused run as the log and /health show it, after checking that it names no file. */

@@ -51,6 +51,8 @@ class SiteRunsTest implements SiteRuns.Site {
     private BooleanSupplier isDiskFull = () -> false;
     private Runnable duringReview = () -> {};
     private int reviews;
+    private RunSettings misfit = MISFIT;
+    private boolean hasChangedFiles;
     private boolean isUnreadable;
     private boolean rejectsManifests;
     private Instant now = Instant.now();
@@ -320,7 +322,7 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Test
-    void withdrawsIfTheDataChangesInAPauseBetweenTwoPolls() {
+    void staysPausedIfTheDataChangesInAPauseBetweenTwoPolls() {
         SiteRuns runs = joined(OLD);
 
         decide(AuditEvent.PAUSED);
@@ -331,9 +333,47 @@ class SiteRunsTest implements SiteRuns.Site {
         runs.changing(OLD, runs.target());
         runs.deactivate();
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        assertThat(published).last().asString().contains("declined", "data has changed");
+        assertThat(published).last().asString().contains("paused", "ADG-452");
         assertThat(person().pause()).isEmpty();
         assertThat(start(Approval.AUTOMATIC).select(List.of(OLD))).isEmpty();
+    }
+
+    @Test
+    void noticesAChangedFileWhileItTakesPartAndContinuesWithinAMinuteOfItsReturn() {
+        SiteRuns runs = joined(OLD);
+        hasChangedFiles = true;
+        now = now.plusSeconds(61);
+
+        assertThat(runs.select(List.of(OLD))).isEmpty();
+        assertThat(runs.target()).isEqualTo(SiteRuns.DATA_CHANGED);
+        runs.changing(OLD, runs.target());
+        runs.deactivate();
+        assertThat(runs.activate(runs.select(List.of(OLD)).orElseThrow())).isFalse();
+        runs.deactivate();
+        for (int hour = 0; hour < 10; hour++) {
+            now = now.plus(Duration.ofHours(1));
+            assertThat(runs.select(List.of(OLD))).isEmpty();
+        }
+        assertThat(runs.waitingFor().orElseThrow()).contains("problem with run old");
+
+        hasChangedFiles = false;
+        now = now.plusSeconds(60);
+        assertThat(runs.select(List.of(OLD))).contains(OLD);
+    }
+
+    @Test
+    void theWorkerNeverDeclinesARunThatWasApproved() {
+        SiteRuns runs = joined(OLD);
+        runs.select(List.of(NEW, OLD));
+        approve(NEW);
+        published.clear();
+
+        for (RunSettings run : List.of(OLD, NEW)) {
+            misfit = run;
+            assertThat(start(Approval.MANUAL).select(List.of(run))).isEmpty();
+        }
+
+        assertThat(published).containsExactly("old paused", "new awaiting approval");
     }
 
     @Test
@@ -564,13 +604,21 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Override
+    public boolean hasChangedFiles(RunSettings run) {
+        return hasChangedFiles;
+    }
+
+    @Override
     public SiteRuns.Review review(RunSettings run) {
         reviews++;
         duringReview.run();
+        if (hasChangedFiles) {
+            return new SiteRuns.Refusal(SiteRuns.DATA_CHANGED, "Restore them.");
+        }
         if (isUnreadable) {
             return new SiteRuns.Refusal(new Participation(ParticipationState.LEFT, ""), "No data.");
         }
-        return run.equals(MISFIT)
+        return run.equals(misfit)
                 ? new SiteRuns.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
                 : new SiteRuns.Offer("8 masks", terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));
     }

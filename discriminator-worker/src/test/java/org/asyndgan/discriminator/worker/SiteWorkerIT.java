@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -281,28 +282,104 @@ class SiteWorkerIT {
     }
 
     @Test
-    void aDeletedImageWithdrawsTheSiteButAnUnmountedFolderDoesNot() throws IOException {
+    void ignoresFilesThatWereAddedAfterTheApprovalAlsoAfterARestart() throws IOException {
         RunSettings run = open(RUN);
-        Started site = answer(start(Map.of()), run, 0, 1);
-        person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
-        site.until(() -> presences(run).contains(ParticipationState.PAUSED));
-
-        Files.move(folder.resolve("data"), folder.resolve("unmounted"));
-        person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
-        site.until(() -> presences(run).size() > 2);
-        assertThat(presences(run)).endsWith(ParticipationState.LEFT);
-
-        Files.move(folder.resolve("unmounted"), folder.resolve("data"));
-        answer(site, run, 1, 2);
-
-        person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
-        site.until(() -> presences(run).size() > 4);
-        try (Stream<Path> images = Files.list(folder.resolve("data/images"))) {
-            Files.delete(images.findAny().orElseThrow());
+        answer(start(Map.of()), run, 0, 1).stop();
+        Path data = folder.resolve("data");
+        SiteDataset approved = SiteDataset.load(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset());
+        Path image = files(data.resolve("images")).get(0);
+        for (String kind : List.of("images", "labels")) {
+            Files.copy(data.resolve(kind).resolve(image.getFileName()), data.resolve(kind + "/added.png"));
+            Files.writeString(data.resolve(kind + "/half-copied.png"), "PNG");
         }
+        Files.copy(image, data.resolve("images/unlabelled.png"));
+        Files.writeString(
+                data.resolve("manifest.csv"),
+                "added.png,train,p0\nhalf-copied.png,train,p8\nunlabelled.png,train,p9\nabsent.png,train,p9\n",
+                StandardOpenOption.APPEND);
+
+        answer(start(Map.of()), run, 1, 2).stop();
+
+        assertThat(presences(run)).containsExactly(ParticipationState.JOINED, ParticipationState.JOINED);
+        assertThat(person().review(run.name()).summary()).contains("5 files", "ignored");
+        byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
+        try (LocalSite undisturbed = LocalSite.of(run, approved, secret, Optional.empty())) {
+            List<SyntheticBatch> batches = read(link.topics(run).synthetic(MERCY));
+            for (int i = 0; i < 2; i++) {
+                var expected = (SiteGradient) undisturbed.discriminator().answer(batches.get(i));
+                assertThat(((SiteGradient) answers(run).get(i).answer()).gradient())
+                        .isEqualTo(EightBitGradient.rounded(expected).gradient());
+            }
+        }
+    }
+
+    @Test
+    void aMissingOrChangedFilePausesTheSiteUntilItIsRestoredOrAPersonDeclines() throws IOException {
+        RunSettings run = open(RUN);
+        answer(start(Map.of()), run, 0, 1).stop();
+        Files.move(folder.resolve("data"), folder.resolve("unmounted"));
+        Started site = start(Map.of());
+        site.until(() -> presences(run).size() > 1);
+        assertThat(presences(run)).endsWith(ParticipationState.PAUSED);
+        Files.move(folder.resolve("unmounted"), folder.resolve("data"));
+        answer(site, run, 1, 2).stop();
+
+        List<Path> images = files(folder.resolve("data/images"));
+        Files.writeString(images.get(0), "overwritten");
+        int before = presences(run).size();
+        Started restarted = start(Map.of());
+        restarted.until(() -> presences(run).size() > before);
+
+        String name = images.get(0).getFileName().toString();
+        assertThat(manifests(run).get(before).participation().toString())
+                .contains("paused", "missing or have changed", "ADG-452")
+                .doesNotContain(name);
+        assertThat(person().log().file()).content().doesNotContain(name);
+        assertThat(folder.resolve("state/site-mercy.files/run.changes.txt"))
+                .content()
+                .contains(name);
+        assertThat(presences(run)).doesNotContain(ParticipationState.DECLINED);
+        person().decline(run.name(), "Ada", "");
+        restarted.until(() -> presences(run).contains(ParticipationState.DECLINED));
+    }
+
+    @Test
+    void continuesWithoutAHeldOutPatientOnceAPersonHasApprovedThat() throws IOException {
+        Path manifest = folder.resolve("data/manifest.csv");
+        Files.writeString(manifest, Files.readString(manifest).replace("train,p0", "test,p0"));
+        RunSettings run = open(RUN);
+        Started site = start(manualApproval());
+        site.until(() -> presences(run).size() == 1);
+        approve(run);
+        answer(site, run, 0, 1);
+
+        deletePatient("p0");
+        person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
         person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
-        site.until(() -> presences(run).size() > 5);
-        assertThat(presences(run)).endsWith(ParticipationState.PAUSED, ParticipationState.DECLINED);
+        site.until(() -> person().review(run.name()).isApprovable());
+
+        assertThat(person().review(run.name()).summary()).contains("missing", "approve the run again");
+        approve(run);
+        answer(site, run, 1, 2);
+        assertThat(presences(run)).doesNotContain(ParticipationState.DECLINED);
+    }
+
+    @Test
+    void neitherAStricterPolicyNorALostStateFolderWithdrawsTheSite() throws IOException {
+        RunSettings run = open(RUN);
+        answer(start(Map.of()), run, 0, 1).stop();
+        Map<String, Object> stricter = Map.of("asyndgan.site-policy.allow", List.of("steps=1..5"));
+
+        for (Map<String, Object> settings : List.of(stricter, stricter, Map.<String, Object>of())) {
+            int before = presences(run).size();
+            Started site = start(settings);
+            site.until(() -> presences(run).size() > before);
+            site.stop();
+            assertThat(presences(run)).endsWith(ParticipationState.PAUSED);
+            FolderTree.remove(folder.resolve("state"));
+        }
+
+        assertThat(manifests(run).toString()).contains("ADG-430", "ADG-128");
     }
 
     @Test
@@ -447,7 +524,7 @@ class SiteWorkerIT {
     }
 
     @Test
-    void aPatientDeletedBeforeApprovalIsNotPublishedAndOneDeletedInAPauseWithdrawsTheSite() throws IOException {
+    void aPatientDeletedBeforeApprovalIsNotPublishedAndOneDeletedInAPauseIsNotTrainedOn() throws IOException {
         RunSettings run = open(RUN);
         Started site = start(manualApproval());
         site.until(() -> presences(run).size() == 1);
@@ -468,7 +545,7 @@ class SiteWorkerIT {
         person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         await().forever().until(() -> site.exit().isDone() || presences(run).size() > 3);
 
-        assertThat(presences(run)).endsWith(ParticipationState.PAUSED, ParticipationState.DECLINED);
+        assertThat(manifests(run).get(3).participation().toString()).contains("paused", "ADG-452");
         assertThat(answers(run)).isEmpty();
     }
 

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /** Atomic, durable file writes: a reader sees the old or the new content, even after a crash. */
@@ -59,16 +58,6 @@ public final class AtomicFile {
             remove(temporary, e);
             throw e;
         }
-    }
-
-    /** Like {@link #write}, for a secret: only the owner can ever read the file. */
-    public static void writePrivate(Path target, byte[] content) throws IOException {
-        write(target, temporary -> {
-            Files.deleteIfExists(temporary);
-            Files.createFile(
-                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(temporary, content);
-        });
     }
 
     private static void remove(Path temporary, Exception failed) {

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,11 +32,6 @@ public final class FolderTree {
             discard(partial);
             throw e;
         }
-    }
-
-    /** Creates a folder, if necessary, and lets only its owner enter it. */
-    public static void createPrivate(Path folder) throws IOException {
-        Files.setPosixFilePermissions(Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
     }
 
     /**

@@ -10,19 +10,22 @@ import java.util.Locale;
  */
 public enum ParticipationState {
 
-    /** The run is within the site's policy but has not been approved yet. The first step waits for the site. */
+    /** The site's staff have yet to approve the run, or to repair its data folder. The first step waits for the site. */
     AWAITING_APPROVAL,
 
     /** The site has approved the run and trains its denoiser, which needs nothing from the centre. The first step waits for it. */
     TRAINING,
 
-    /** The run is outside the site's policy, does not fit its data, or was declined by someone at the site. */
+    /**
+     * Someone at the site has declined the run, which withdraws a site that has joined. The worker itself declines only
+     * a run that was never approved, if it is outside the site's policy or does not fit its data.
+     */
     DECLINED,
 
     /** The site has shared its masks and answers batches. It answers batches in no other state. */
     JOINED,
 
-    /** The site takes part in no run until an operator resumes it. */
+    /** The site waits for its staff, who must resume it or restore what they have approved. */
     PAUSED,
 
     /** The site's privacy budget allows no further answer in this run. */

@@ -7,7 +7,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.protocol.RunSettings;
 
 /** The folder that holds one worker's state for one run. */
@@ -25,7 +25,7 @@ public final class StateFolder {
         Path file = folder.resolve("run.json");
         try {
             if (!Files.exists(file)) {
-                FolderTree.createPrivate(folder);
+                PrivateFiles.createFolder(folder);
                 AtomicFile.write(file, written -> Files.writeString(written, run.toJson()));
             }
             if (!matches(file, run)) {

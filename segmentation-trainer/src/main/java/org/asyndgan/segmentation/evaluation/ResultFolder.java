@@ -14,7 +14,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 
 /**
@@ -58,7 +58,7 @@ public record ResultFolder(Path path) {
     /** Creates the folder, and lets only its owner enter it. */
     public void createPrivate() {
         try {
-            FolderTree.createPrivate(path);
+            PrivateFiles.createFolder(path);
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE,

@@ -8,10 +8,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 
 /** Writes files that only their owner can read, and generates passwords. */
 final class Secrets {
@@ -37,7 +37,7 @@ final class Secrets {
                         file.getParent(),
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
-            AtomicFile.writePrivate(file, content);
+            PrivateFiles.write(file, content);
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.FEDERATION_FILE_NOT_WRITTEN,

@@ -30,6 +30,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.VolumeFiles;
@@ -133,6 +134,11 @@ public final class CaseCache {
         }
     }
 
+    /** Returns the SHA-256 of a file, which is read again only if it has changed. */
+    String checksum(Path file) throws IOException {
+        return hashes.get(file);
+    }
+
     /** Allows the next load to delete the entries of cases that have changed or were removed. */
     public void release() {
         inUse = "";
@@ -154,8 +160,8 @@ public final class CaseCache {
 
     /** A case has the same key under all settings, so a removed case is also deleted from the pinned folder. */
     private void evict(Path folder, Collection<Path> entries) throws IOException {
-        FolderTree.createPrivate(root);
-        FolderTree.createPrivate(folder);
+        PrivateFiles.createFolder(root);
+        PrivateFiles.createFolder(folder);
         Set<Path> keys = entries.stream().map(Path::getFileName).collect(Collectors.toSet());
         List<String> kept = List.of(lastLoaded, pinned());
         for (Path other : list(root, Files::isDirectory)) {

@@ -40,11 +40,14 @@ record ColourTable(Map<Integer, Integer> values, Map<String, Integer> names) {
 
     /** Reads the {@code labelmap.txt} of CVAT's VOC export from the site's folder or its parent. */
     static Optional<ColourTable> in(Path siteFolder) {
+        return file(siteFolder).map(ColourTable::read);
+    }
+
+    static Optional<Path> file(Path siteFolder) {
         Path folder = siteFolder.toAbsolutePath().normalize();
         return Stream.of(folder.resolve("labelmap.txt"), folder.resolveSibling("labelmap.txt"))
                 .filter(Files::isRegularFile)
-                .findFirst()
-                .map(ColourTable::read);
+                .findFirst();
     }
 
     private static ColourTable read(Path file) {

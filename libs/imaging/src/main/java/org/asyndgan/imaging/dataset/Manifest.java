@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -195,6 +196,18 @@ final class Manifest {
                     .add(row);
         }
         return sites;
+    }
+
+    /** The fields of a site's rows that decide how a case is used, by the row's file. */
+    Map<String, String> assignments(String site) {
+        Map<String, String> assignments = new HashMap<>();
+        for (Row row : bySite().getOrDefault(has("site") ? site : "", List.of())) {
+            List<String> fields = Stream.of(SPLIT, FOLD, PATIENT)
+                    .map(column -> row.field(column).orElse(""))
+                    .toList();
+            assignments.merge(row.file(), fields.toString(), String::concat);
+        }
+        return assignments;
     }
 
     List<String> unusedColumns() {

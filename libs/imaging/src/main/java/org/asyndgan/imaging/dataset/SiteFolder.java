@@ -63,6 +63,15 @@ public record SiteFolder(
         return new SiteScanner(folder).scan(name, own.or(() -> shared), heldOut);
     }
 
+    /** Returns the split and the patient that a site's manifest gives each file; empty if there is no manifest. */
+    static Map<String, String> manifestRows(Path folder) {
+        String name = Listing.name(folder.toAbsolutePath().normalize());
+        return Manifest.in(folder)
+                .or(() -> above(folder, name, false))
+                .map(manifest -> manifest.assignments(name))
+                .orElse(Map.of());
+    }
+
     /** Returns the parent folder's manifest if it lists the site. */
     private static Optional<Manifest> above(Path folder, String name, boolean hasOwn) {
         Path above = folder.toAbsolutePath().normalize().getParent();

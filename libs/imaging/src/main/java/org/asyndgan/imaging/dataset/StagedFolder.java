@@ -13,6 +13,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 
 /**
  * Stages a site folder under a hidden name and renames it when complete, so an interrupted import leaves no partial
@@ -62,7 +63,7 @@ public final class StagedFolder {
         Path fresh = out.resolve(hidden + ProcessHandle.current().pid());
         try {
             FolderTree.remove(fresh);
-            FolderTree.createPrivate(fresh);
+            PrivateFiles.createFolder(fresh);
             content.to(fresh);
             return keep(fresh);
         } catch (IOException | UncheckedIOException e) {

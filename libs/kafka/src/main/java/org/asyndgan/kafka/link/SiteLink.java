@@ -146,6 +146,11 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         return scanner.end(topics.sites(site)) > 0;
     }
 
+    /** Whether the site has ever shared a mask in this run. */
+    public boolean hasSharedMasks() {
+        return scanner.end(topics.masks(site)) > 0;
+    }
+
     private void noteSession(SiteManifest manifest, long offset) {
         sessions.add(manifest.session(), offset);
         if (sessions.hasNewerThan(ownSession)) {

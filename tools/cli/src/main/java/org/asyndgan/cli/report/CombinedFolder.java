@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -91,7 +92,7 @@ public final class CombinedFolder {
     }
 
     private void write(Path folder, DatasetFolder own) throws IOException {
-        FolderTree.createPrivate(folder);
+        PrivateFiles.createFolder(folder);
         link(folder, "imagesTr");
         lines.add(link(folder, "labelsTr") + " synthetic cases.");
         for (SiteFolder site : own.sites()) {

@@ -1,0 +1,93 @@
+package org.asyndgan.imaging.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A site with one label file per organ. Listing reads no voxels, so the files hold only their names. */
+class FileListTest {
+
+    private static final String ROWS = "file,split,patient\na.nii,train,ann\nb,test,bob\n";
+
+    @TempDir
+    Path root;
+
+    private Path site;
+    private FileList list;
+
+    @BeforeEach
+    void listTheSite() throws IOException {
+        site = root.resolve("mercy");
+        for (String file : List.of("images/a.nii", "images/b.nii", "labels/a/liver.nii", "labels/b/liver.nii")) {
+            write(file, file);
+        }
+        write("manifest.csv", ROWS);
+        write("dataset.json", "{\"channel_names\": {\"0\": \"CT\"}, \"numTraining\": 2}");
+        var cache = new CaseCache(root.resolve("cache"));
+        list = FileList.fromJson(FileList.of(site, cache).toJson(), site, cache);
+    }
+
+    @Test
+    void yieldsWhatAScanFinds() throws IOException {
+        assertThat(open()).isEqualTo(SiteFolder.open(site));
+        assertThat(list.addedFiles()).isZero();
+    }
+
+    @Test
+    void ignoresAddedFilesAlsoInTheFolderOfACase() throws IOException {
+        SiteFolder before = open();
+        for (String file : List.of("images/a_0001.nii", "images/c.nii.part", "labels/d.nii", "labels/a/aorta.nii")) {
+            write(file, "");
+        }
+        write("manifest.csv", ROWS + "c,train,cy\n");
+        write("dataset.json", "{\"channel_names\": {\"0\": \"CT\"}, \"numTraining\": 3}");
+
+        SiteFolder after = open();
+
+        assertThat(list.changes()).isEmpty();
+        assertThat(list.addedFiles()).isEqualTo(4);
+        assertThat(after.description()).isEqualTo(before.description());
+        assertThat(after.cases()).hasSize(2).endsWith(before.cases().get(1));
+        assertThat(after.cases().get(0).scan()).isEqualTo(before.cases().get(0).scan());
+        assertThat(Structures.names(after.cases().get(0))).containsExactly("liver");
+    }
+
+    @Test
+    void reportsChangedFilesRowsAndChannels() throws IOException {
+        write("images/a.nii", "other");
+        Files.delete(site.resolve("labels/b/liver.nii"));
+        write("manifest.csv", ROWS.replace("test", "train"));
+        write("dataset.json", "{\"channel_names\": {\"0\": \"T1\"}}");
+
+        assertThat(list.changes())
+                .hasSize(4)
+                .startsWith("images/a.nii has changed", "labels/b/liver.nii is missing")
+                .anyMatch(change -> change.contains("row of b"))
+                .anyMatch(change -> change.contains("dataset.json"));
+    }
+
+    @Test
+    void canDropAHeldOutCaseButNoTrainingCase() throws IOException {
+        Files.delete(site.resolve("images/b.nii"));
+        list = list.updated().orElseThrow();
+        assertThat(open().cases()).extracting(CaseFiles::name).containsExactly("a");
+
+        write("manifest.csv", "file,split,patient\n");
+        assertThat(list.updated()).isEmpty();
+    }
+
+    private SiteFolder open() throws IOException {
+        return list.open(root.resolve("links"));
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(site.resolve(name).getParent());
+        Files.writeString(site.resolve(name), text);
+    }
+}
