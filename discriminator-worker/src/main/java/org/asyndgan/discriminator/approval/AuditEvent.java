@@ -32,6 +32,9 @@ public enum AuditEvent {
     SENT,
     /** The run is finished, replaced, or has been absent for a day. This ends its approval. */
     CLOSED,
+    /** A person has deleted the cached images and the trained networks from the state folder. */
+    PURGED,
+
     /** A restriction could not be saved. It could have been any, so this ends all approvals and acts as a copy alarm. */
     LOST,
     /** Never written; represents a line that cannot be parsed, such as one truncated by a power failure. */

@@ -112,6 +112,11 @@ public final class AuditLog {
         }
     }
 
+    /** The name of the site. */
+    public String site() {
+        return site;
+    }
+
     public Path file() {
         return file;
     }

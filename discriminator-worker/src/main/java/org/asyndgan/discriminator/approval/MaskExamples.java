@@ -61,7 +61,7 @@ public record MaskExamples(Path folder) {
         }
         try {
             PrivateFiles.createFolder(folder);
-            PngFile.write(file(run.name()), render(masks, ClassColours.of(run, masks.get(0))));
+            PngFile.writePrivate(file(run.name()), render(masks, ClassColours.of(run, masks.get(0))));
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("Cannot save the example masks run={} because={}", run.name(), FileErrors.reason(e));
         }

@@ -83,7 +83,7 @@ public final class SiteHistory {
                 hasCopyAlarm = false;
                 newRuns.reset();
             }
-            case STARTED, UNREADABLE -> {}
+            case STARTED, PURGED, UNREADABLE -> {}
         }
     }
 

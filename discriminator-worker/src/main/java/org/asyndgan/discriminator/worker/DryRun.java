@@ -132,6 +132,7 @@ final class DryRun {
         Optional<String> violation = policyViolation(images, masks);
         try {
             requireEmpty(folder);
+            PrivateFiles.createFolder(folder);
             String verdict = violation.orElse("The run is within the site's policy.");
             if (violation.isEmpty() && plan.obstacle().isEmpty()) {
                 verdict += "\n" + tryDenoiser(plan, folder.resolve("never-sent"), progress);
@@ -154,6 +155,11 @@ final class DryRun {
         } catch (IOException | UncheckedIOException e) {
             throw unusable(folder, "cannot be written: " + FileErrors.reason(e), e);
         }
+    }
+
+    /** Whether a dry run has written patient data to this folder. */
+    static boolean hasWritten(Path folder) {
+        return Files.isDirectory(folder.resolve("never-sent")) || Files.isRegularFile(folder.resolve("masks.json"));
     }
 
     private static void requireEmpty(Path folder) throws IOException {

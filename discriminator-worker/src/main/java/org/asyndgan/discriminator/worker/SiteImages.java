@@ -42,7 +42,12 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
 
     /** Returns a cache in the state folder. Processes that may run at the same time need different names. */
     static CaseCache cache(Path state, String name) {
-        return new CaseCache(state.resolve("image-cache").resolve(name));
+        return new CaseCache(caches(state).resolve(name));
+    }
+
+    /** The folder of all caches. A cache's name is that of its site, followed by nothing or by a dot. */
+    static Path caches(Path state) {
+        return state.resolve("image-cache");
     }
 
     /**

@@ -1,5 +1,8 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.FileErrors;
+import java.io.IOException;
+import jakarta.annotation.PreDestroy;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -96,6 +99,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SiteRuns runs;
     private final CaseCache cache;
     private final ApprovedFiles files;
+    private final Optional<StateLock> lock;
     private final boolean servesOneRun;
 
     /** The result of the latest review. */
@@ -144,6 +148,22 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         Map<String, String> effective = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
         policy.rules().forEach((path, allowed) -> effective.put("policy." + path, allowed));
         recordStart(effective);
+        this.lock = lockState();
+    }
+
+    /** The worker also runs on a file system without locks, where a purge refuses to. */
+    private Optional<StateLock> lockState() {
+        try {
+            return Optional.of(StateLock.forWorker(decisions.log()));
+        } catch (IOException e) {
+            LOG.warn("Cannot lock folder={} because={}", state, FileErrors.reason(e));
+            return Optional.empty();
+        }
+    }
+
+    @PreDestroy
+    void unlockState() {
+        lock.ifPresent(StateLock::close);
     }
 
     /** Skips a start that repeats the latest entry, because the centre can force any number of restarts. */

@@ -8,7 +8,7 @@ let shownEntries;
 const events = {
   STARTED: 'worker started', SEEN: 'run seen', APPROVED: 'approved', AUTO_APPROVED: 'approved automatically', DECLINED: 'declined',
   PAUSED: 'paused', SHUT_DOWN: 'shut down', RESUMED: 'resumed', STATE: 'state changed', SENT: 'sent so far', CLOSED: 'run closed',
-  DENOISER: 'denoiser', SHARING: 'first joined, with data', WITHDRAWN: 'centre told of the decline', LOST: 'entry lost', UNREADABLE: 'unreadable line',
+  DENOISER: 'denoiser', SHARING: 'first joined, with data', WITHDRAWN: 'centre told of the decline', PURGED: 'images and networks purged', LOST: 'entry lost', UNREADABLE: 'unreadable line',
 };
 
 function collapsible(title, ...children) {

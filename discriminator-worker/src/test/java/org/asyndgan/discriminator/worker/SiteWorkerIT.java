@@ -1,6 +1,8 @@
 package org.asyndgan.discriminator.worker;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -383,6 +385,42 @@ class SiteWorkerIT {
     }
 
     @Test
+    void aPurgeIsRefusedWhileTheWorkerRunsAndLaterLeavesOnlyTheRecords() throws IOException {
+        Path state = folder.resolve("state");
+        DiscriminatorWorker.dryRun(
+                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN), state.resolve("review"), (steps, maxSteps) -> {});
+        RunSettings run = open(RUN);
+        Started site = answer(start(privacy()), run, 0, 1);
+        List<String> lines = new ArrayList<>();
+        assertThatThrownBy(() -> SitePurge.run(person().log(), "Ada", lines::add)).hasMessageContaining("ADG-453");
+        site.stop();
+        assertThat(filesBelow(state))
+                .filteredOn(file -> file.toString().matches(".*(safetensors|[.]files/|[.]examples/|cache/.*/.*/).*"))
+                .hasSize(1 + 1 + 1 + PAIRS)
+                .allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+
+        SitePurge.run(person().log(), "Ada", lines::add);
+        assertThat(String.join("\n", lines)).contains("cached real images", "discriminator of run run", "still approved");
+        assertThat(files(state.resolve("site-mercy.files"))).hasSize(1);
+        person().decline(run.name(), "Ada", "");
+        SitePurge.run(person().log(), "Ada", lines::add);
+
+        assertThat(filesBelow(state))
+                .map(file -> state.relativize(file).getName(0).toString().replace("site-mercy.", ""))
+                .containsExactlyInAnyOrder("audit.jsonl", "audit.reserve", "answers", "secret", "lock");
+        assertThat(LedgerState.read(folder.resolve("ledger")).charges()).isNotEmpty();
+        assertThat(String.join("\n", lines)).contains("audit log", "privacy ledger", "not been told yet");
+        assertThat(person().log().entries()).last().extracting(AuditEntry::type).isEqualTo(AuditEvent.PURGED);
+    }
+
+    private static List<Path> filesBelow(Path top) throws IOException {
+        try (Stream<Path> all = Files.walk(top)) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    @Test
     void givesUpARunWhoseNameAnEarlierRunHadAndServesTheOthers() {
         RunSettings first = open(RUN.with("name", "first"));
         RunSettings reused = open(RUN.with("name", "reused"));
@@ -562,7 +600,7 @@ class SiteWorkerIT {
         site.until(() -> person().log().history().undeliveredDecline("first").isEmpty());
         site.stop();
         deletePatient("p0");
-        FolderTree.remove(folder.resolve("state/first"));
+        SitePurge.run(person().log(), "Ada", line -> {});
         Started restarted = start(Map.of());
         person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         RunSettings second = open(RUN.with("name", "second"));

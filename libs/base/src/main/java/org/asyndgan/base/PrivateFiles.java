@@ -33,6 +33,16 @@ public final class PrivateFiles {
         return Files.setPosixFilePermissions(folder, FOLDER);
     }
 
+    /** Creates a private folder unless it exists. For a path that a user has chosen, which may hold other things. */
+    public static Path createFolderIfMissing(Path folder) throws IOException {
+        return Files.isDirectory(folder) ? folder : createFolder(folder);
+    }
+
+    /** Makes a file private before it is moved out of a private folder, and returns it. */
+    public static Path restrict(Path file) throws IOException {
+        return Files.setPosixFilePermissions(file, FILE);
+    }
+
     /**
      * Creates an empty private file, and returns it.
      *

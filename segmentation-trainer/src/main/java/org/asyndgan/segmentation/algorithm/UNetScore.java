@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.algorithm;
 
+import org.asyndgan.base.PrivateFiles;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -103,7 +104,7 @@ public record UNetScore(
 
     /** Writes the score atomically as JSON. */
     public void writeTo(Path file) throws IOException {
-        AtomicFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
+        PrivateFiles.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
     }
 
     /** The name of the training set, which the JSON repeats for people and scripts. */

@@ -18,7 +18,7 @@ import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 
 /**
- * A folder of results. Each file is written atomically, and the folder is created on the first write.
+ * A folder of results. Each file is written atomically and is private to its owner, and the folder is created on the first write.
  *
  * <p>All methods throw {@link CodedException} ADG-624 if a file cannot be read or written.
  */
@@ -80,7 +80,8 @@ public record ResultFolder(Path path) {
     /** Writes a file of any format, through a temporary one. */
     public void write(String file, AtomicFile.Writing writing) {
         try {
-            AtomicFile.write(path.resolve(file), writing);
+            PrivateFiles.createFolderIfMissing(path);
+ PrivateFiles.write(path.resolve(file), writing);
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE,

@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.prediction;
 
+import org.asyndgan.base.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -320,7 +321,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
 
     /** Creates a unique temporary folder, so that concurrent commands can share the output folder. */
     private Path createStagingFolder() throws IOException {
-        Files.createDirectories(out);
+        PrivateFiles.createFolderIfMissing(out);
         return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
     }
 
@@ -333,7 +334,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                 PngFile.write(file, mask, classes);
             }
             Files.move(
-                    file,
+                    PrivateFiles.restrict(file),
                     out.resolve(file.getFileName()),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);

@@ -42,7 +42,7 @@ public final class ContactSheet {
      * @return the masks of the training cases that it has read, which are the first few of each site
      */
     static List<CaseMask> write(Path file, DatasetFolder data, RunSettings run) throws IOException {
-        List<SiteFolder> sites = data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
+        List<SiteFolder> sites = shownSites(data);
         List<CaseMask> masks = new ArrayList<>();
         IntFunction<List<TrainingSample>> band = s -> {
             SiteDataset images = firstCases(sites.get(s), run);
@@ -53,7 +53,18 @@ public final class ContactSheet {
         return masks;
     }
 
-    /** Writes a PNG file with a band of {@code rows} rows for each list, from its least to its most foreground. */
+    /** Returns the same masks as {@link #write(Path, DatasetFolder, RunSettings)}, without writing a sheet. */
+    static List<CaseMask> masks(DatasetFolder data, RunSettings run) {
+        return shownSites(data).stream()
+                .flatMap(site -> firstCases(site, run).caseMasks(Split.TRAIN, run.image().sliceSpacing()).stream())
+                .toList();
+    }
+
+    private static List<SiteFolder> shownSites(DatasetFolder data) {
+        return data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
+    }
+
+    /** Writes a private PNG file with a band of {@code rows} rows for each list, from its least to its most foreground. */
     public static void write(Path file, List<List<TrainingSample>> bands, int rows, RunSettings run)
             throws IOException {
         int side = ZOOM * run.image().size();
@@ -77,7 +88,7 @@ public final class ContactSheet {
                 paste(Drawing.mask(samples.get(i).labels(), run), sheet, left + wide, top);
             }
         }
-        PngFile.write(file, colours.withLegend(sheet));
+        PngFile.writePrivate(file, colours.withLegend(sheet));
     }
 
     private static SiteDataset firstCases(SiteFolder site, RunSettings run) {

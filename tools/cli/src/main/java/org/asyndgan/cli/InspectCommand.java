@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Spec;
         name = "inspect",
         description = {
             "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
-                    + " the train/test split, the sites' profiles and any warnings. Also writes a contact sheet.",
+                    + " the train/test split, the sites' profiles and any warnings. Also writes a contact sheet, or with --profile the profile instead.",
             "The exit code is 1 if the folder is unusable or the sheet cannot be written."
         },
         footer = "  ./asyndgan inspect --data /data/brain")
@@ -70,6 +71,10 @@ public final class InspectCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
+        if (profile != null && spec.commandLine().getParseResult().hasMatchedOption("--sheet")) {
+            throw new IllegalArgumentException("--profile cannot be combined with --sheet, because the profile is sent to"
+                    + " the centre and the sheet shows real images; run the command once for each");
+        }
         DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
         if (profile != null
                 && (folder.sites().size() > 1 || folder.trainingSites().isEmpty())) {
@@ -85,24 +90,37 @@ public final class InspectCommand implements Callable<Integer> {
             out.println("train and experiment reject this data unless you pass "
                     + Warning.flagToAccept(inspection.seriousWarnings()) + ".");
         }
-        if (profile != null) {
-            ProfileFile.write(profile, summary.sites().get(0).profile(), withholdsStatistics);
-            out.println(
-                    "Profile, to read and then send to the centre: " + profile
-                            + (withholdsStatistics
-                                    ? ""
-                                    : ". It has mean intensities, which differential privacy does not cover; --withhold-statistics omits them."));
+        List<CaseMask> masks = profile == null ? writeSheet(folder, run) : ContactSheet.masks(folder, run);
+        if (masks.size() >= SiteProfile.MIN_PATIENTS) {
+            out.println(Anatomy.describe(run, masks));
         }
+        if (profile == null) {
+            out.println("Contact sheet, which shows real images: " + sheet);
+        } else {
+            writeProfile(summary, out);
+        }
+        return 0;
+    }
+
+    private List<CaseMask> writeSheet(DatasetFolder folder, RunSettings run) throws IOException {
         try {
-            List<CaseMask> masks = ContactSheet.write(sheet, folder, run);
-            if (masks.size() >= SiteProfile.MIN_PATIENTS) {
-                out.println(Anatomy.describe(run, masks));
-            }
+            return ContactSheet.write(sheet, folder, run);
         } catch (UncheckedIOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE, e.getMessage() + ". Choose another file with --sheet.", e);
         }
-        out.println("Contact sheet, which shows real images: " + sheet);
-        return 0;
+    }
+
+    private void writeProfile(DatasetSummary summary, PrintWriter out) {
+        ProfileFile.write(profile, summary.sites().get(0).profile(), withholdsStatistics);
+        out.println(
+                "Profile, to read and then send to the centre: " + profile
+                        + (withholdsStatistics
+                                ? ""
+                                : ". It has mean intensities, which differential privacy does not cover; --withhold-statistics omits them."));
+        Path earlier = profile.resolveSibling(sheet);
+        if (Files.exists(earlier)) {
+            out.println("Do not send " + earlier + ", which lies beside it and shows real images.");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import org.asyndgan.discriminator.worker.SitePurge;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "runs",
         synopsisSubcommandLabel = "[COMMAND]",
         description = {
-            "Lists the runs that a site has seen, approves or declines a run, and pauses or resumes the site.",
+            "Lists the runs that a site has seen, approves or declines a run, and pauses, resumes or purges the site.",
             "Operates on the site's state folder. A running worker applies each decision immediately."
         },
         footer = {
@@ -178,6 +179,18 @@ public final class RunsCommand implements Runnable {
     void resume() {
         decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
         print("The site has resumed its approved runs.");
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "purge",
+            footer = "  ./asyndgan runs purge --by 'A. Meier'",
+            description = {
+                "Deletes the site's cached images, example masks and trained networks of all runs from its state folder.",
+                "Keeps the audit log and the privacy ledger. The site's worker must be stopped."
+            })
+    void purge() {
+        SitePurge.run(decisions().log(), by(), this::print);
     }
 
     private SiteDecisions decisions() {

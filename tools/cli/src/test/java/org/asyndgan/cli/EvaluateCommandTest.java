@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -48,6 +49,7 @@ class EvaluateCommandTest {
                 .contains("Dice on own patients")
                 .doesNotContain("other sites");
         assertThat(root.resolve("out/results/image-cache")).doesNotExist();
+        assertThat(Files.getPosixFilePermissions(root.resolve("out/report.html"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
                 .contains("ADG-623", "synthetic was");
     }

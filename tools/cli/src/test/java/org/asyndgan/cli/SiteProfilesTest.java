@@ -441,9 +441,9 @@ class SiteProfilesTest {
     }
 
     private String[] inspecting(Path data, String... flags) {
-        return Stream.concat(
-                        Stream.of("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png")),
-                        Stream.of(flags))
+        boolean writesSheet = Stream.of(flags).noneMatch(flag -> flag.startsWith("--profile"));
+        Stream<String> sheet = writesSheet ? Stream.of("--sheet=" + folder.resolve("sheet.png")) : Stream.of();
+        return Stream.concat(Stream.of("inspect", "--data=" + data), Stream.concat(sheet, Stream.of(flags)))
                 .toArray(String[]::new);
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,6 +68,7 @@ class VolumesTest {
                         "  Classes: 0 background, 1 liver",
                         folder.resolve("sheet.png").toString());
 
+        assertThat(Files.getPosixFilePermissions(folder.resolve("sheet.png"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         BufferedImage sheet = ImageIO.read(folder.resolve("sheet.png").toFile());
         int side = 2 * SIDE;
         // The first image gets brighter to the right, and the right half of the mask beside it is liver.
@@ -75,9 +77,19 @@ class VolumesTest {
     }
 
     @Test
+    void inspectWritesNoSheetBesideAProfile() {
+        String profile = "--profile=" + folder.resolve("mercy.json");
+
+        assertThat(succeed("inspect", "--data=" + data, profile)).doesNotContain("Contact sheet");
+        assertThat(refusal("inspect", "--data=" + data, profile, "--sheet=" + folder.resolve("sheet.png")))
+                .contains("--profile", "--sheet", "real images");
+        assertThat(folder.resolve("sheet.png")).doesNotExist();
+    }
+
+    @Test
     void planWritesARunFileThatGivesAGeneratorTheSettingsOfTrain() {
         Path profile = folder.resolve("mercy.json");
-        succeed("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"), "--profile=" + profile);
+        succeed("inspect", "--data=" + data, "--profile=" + profile);
         succeed("plan", profile.toString(), "--out=" + folder.resolve("run.json"));
 
         RunSettings run = WorkerFlagsTest.parse("generator", "--run-file=" + folder.resolve("run.json"))

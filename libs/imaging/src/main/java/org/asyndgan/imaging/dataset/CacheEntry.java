@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.PrivateFiles;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -28,7 +29,7 @@ record CacheEntry(Path path) {
     /** Writes the file, with one slice in memory at a time. */
     void write(PreparedCase prepared, double sliceSpacing, Object facts) throws IOException {
         Files.deleteIfExists(path);
-        Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        PrivateFiles.createFile(path);
         var checksum = new CRC32C();
         try (var out = new DataOutputStream(new CheckedOutputStream(Files.newOutputStream(path), checksum))) {
             List<WorkingCase.Layout> layouts = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.PrivateFiles;
 import java.awt.Point;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
@@ -66,13 +67,31 @@ public final class PngFile {
 
     public static void write(Path file, BufferedImage image) {
         try {
-            ImageIO.setUseCache(false);
-            // Encode in memory: ImageIO does not report a full or read-only disk.
-            ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-            ImageIO.write(image, "png", encoded);
-            AtomicFile.writeWithoutSync(file, temporary -> Files.write(temporary, encoded.toByteArray()));
+            byte[] png = encoded(image);
+            AtomicFile.writeWithoutSync(file, temporary -> Files.write(temporary, png));
         } catch (IOException e) {
-            throw new UncheckedIOException("The image cannot be written to " + file + ": " + FileErrors.reason(e), e);
+            throw notWritten(file, e);
         }
+    }
+
+    /** Writes a picture of patient data, which only its owner can read. Throws {@link UncheckedIOException}. */
+    public static void writePrivate(Path file, BufferedImage image) {
+        try {
+            PrivateFiles.write(file, encoded(image));
+        } catch (IOException e) {
+            throw notWritten(file, e);
+        }
+    }
+
+    /** Encodes in memory, because ImageIO does not report a full or read-only disk. */
+    private static byte[] encoded(BufferedImage image) throws IOException {
+        ImageIO.setUseCache(false);
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        ImageIO.write(image, "png", encoded);
+        return encoded.toByteArray();
+    }
+
+    private static UncheckedIOException notWritten(Path file, IOException e) {
+        return new UncheckedIOException("The image cannot be written to " + file + ": " + FileErrors.reason(e), e);
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.runtime.checkpoint;
 
+import org.asyndgan.base.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ public final class SnapshotFolder implements SnapshotStore {
     public void save(long step, Snapshot<?> snapshot) {
         Path target = folder.resolve(String.format(Locale.ROOT, "snapshot-%012d.safetensors", step));
         try {
-            AtomicFile.write(target, file -> SnapshotFile.write(file, step, identity, snapshot));
+            PrivateFiles.write(target, file -> SnapshotFile.write(file, step, identity, snapshot));
         } catch (IOException e) {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_NOT_WRITTEN,

@@ -1,5 +1,6 @@
 package org.asyndgan.cli.plan;
 
+import org.asyndgan.base.PrivateFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -53,7 +54,7 @@ public record RunFolder(Path path) {
                 FolderTree.remove(folder.path);
             }
             Files.createDirectories(folder.path.getParent());
-            Files.createDirectory(folder.path);
+            PrivateFiles.createFolder(Files.createDirectory(folder.path));
             Files.createFile(folder.path.resolve(MARKER));
             Files.createDirectory(folder.path.resolve("logs"));
             return folder;
@@ -236,10 +237,10 @@ public record RunFolder(Path path) {
         return path.resolve("logs").resolve(role + ".log");
     }
 
-    /** Writes a file in this folder atomically. */
+    /** Writes a file in this folder atomically. It is private, because a report shows real images. */
     public void write(String name, String text) {
         try {
-            AtomicFile.write(path.resolve(name), file -> Files.writeString(file, text));
+            PrivateFiles.write(path.resolve(name), file -> Files.writeString(file, text));
         } catch (IOException e) {
             throw notWritable(e);
         }

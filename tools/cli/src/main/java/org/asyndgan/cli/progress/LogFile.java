@@ -1,5 +1,6 @@
 package org.asyndgan.cli.progress;
 
+import org.asyndgan.base.PrivateFiles;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
@@ -71,10 +72,8 @@ public final class LogFile {
     /** Creates a file that only its owner can read, because a site's log contains losses on real images. */
     static void createPrivate(Path file) {
         try {
-            Files.createDirectories(
-                    file.getParent(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            PrivateFiles.createFolderIfMissing(file.getParent());
+ PrivateFiles.createFile(file);
         } catch (IOException | UnsupportedOperationException ignored) {
             // Either the file already exists, or the worker will report an unusable state folder (ADG-511).
         }

@@ -1,0 +1,154 @@
+package org.asyndgan.discriminator.worker;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteHistory;
+
+/**
+ * Deletes what a site's state folder holds of its patients: images, masks, file names and trained networks.
+ *
+ * <p>It keeps the records that limit what the site may still send, and deletes nothing that it does not recognise.
+ */
+public final class SitePurge {
+
+    private final AuditLog log;
+    private final Path state;
+    private final Consumer<String> out;
+
+    private SitePurge(AuditLog log, Consumer<String> out) {
+        this.log = log;
+        this.state = log.file().getParent();
+        this.out = out;
+    }
+
+    /**
+     * Purges the state folder that holds an audit log, and records that in the log.
+     *
+     * @param by the person who asked for it
+     * @param out receives one line for each thing that was removed or kept
+     * @throws CodedException ADG-453 if the site's worker is running, ADG-454 if a file cannot be deleted
+     */
+    public static void run(AuditLog log, String by, Consumer<String> out) {
+        var purge = new SitePurge(log, out);
+        try {
+            StateLock lock = StateLock.forPurge(log).orElseThrow(purge::inUse);
+            try (lock) {
+                purge.removeAll();
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new CodedException(
+                    ErrorCode.PURGE_INCOMPLETE,
+                    "The state folder " + purge.state + " has not been purged completely: " + FileErrors.reason(e)
+                            + ". Run the command again as the same user as the site's worker.",
+                    e);
+        }
+        log.append(AuditEntry.of(AuditEvent.PURGED, by, ""));
+        purge.describeRest();
+    }
+
+    private CodedException inUse() {
+        return new CodedException(
+                ErrorCode.STATE_IN_USE,
+                "The worker of site " + log.site() + " is using " + state + ", so nothing was removed. Stop the worker,"
+                        + " for example with `systemctl stop asyndgan@site`, and repeat this command.");
+    }
+
+    private void removeAll() throws IOException {
+        String site = log.site();
+        for (Path cache : entries(SiteImages.caches(state), name -> name.equals(site) || name.startsWith(site + "."))) {
+            remove(cache, "cached real images");
+        }
+        remove(new SiteDecisions(log).examples().folder(), "example masks");
+        List<String> needed = approvedRuns().stream()
+                .flatMap(seen -> log.history().approvedTerms(seen.sha256()).stream())
+                .map(ApprovedFiles::fileName)
+                .toList();
+        if (needed.isEmpty()) {
+            remove(ApprovedFiles.folder(log), "lists of file names and patient ids");
+        }
+        for (Path list : entries(ApprovedFiles.folder(log), name -> !needed.contains(name))) {
+            remove(list, "file names and patient ids");
+        }
+        remove(state.resolve("inspect.png"), "a contact sheet with real images");
+        for (Path folder : entries(state, name -> true)) {
+            if (Files.isDirectory(folder.resolve("site-" + site))) {
+                remove(folder.resolve("site-" + site), "the denoiser and the discriminator of run " + folder.getFileName());
+            } else if (DryRun.hasWritten(folder)) {
+                remove(folder, "a dry run's masks and real images");
+            } else if (Files.exists(folder.resolve("results/settings.json"))) {
+                remove(folder.resolve("results"), "an evaluation's real images and scores per patient");
+            }
+        }
+    }
+
+    /** Follows a symbolic link at the path itself, as the worker has done when it wrote there. */
+    private void remove(Path path, String content) throws IOException {
+        if (Files.exists(path)) {
+            FolderTree.remove(path.toRealPath());
+            Files.deleteIfExists(path);
+            out.accept("Removed " + path + ": " + content + ".");
+        }
+    }
+
+    private static List<Path> entries(Path folder, Predicate<String> hasName) throws IOException {
+        if (Files.notExists(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(entry -> hasName.test(entry.getFileName().toString()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** The open runs that were approved and have not been declined since. */
+    private List<AuditEntry> approvedRuns() {
+        SiteHistory history = log.history();
+        return history.openRuns().stream()
+                .filter(seen -> history.approvedTerms(seen.sha256()).isPresent())
+                .filter(seen -> !history.isDeclined(seen.run(), seen.sha256()))
+                .toList();
+    }
+
+    private void describeRest() {
+        keep(log.file(), "the audit log, which holds your decisions and names no patient");
+        keep(log.sibling(".answers"), "the count and checksums of the answers sent, which limit what the centre can ask");
+        keep(log.sibling(".secret"), "the site's random secret");
+        out.accept("Kept the privacy ledger, if the site has one: without it, the same budget could be spent again.");
+        for (AuditEntry seen : approvedRuns()) {
+            out.accept("Run " + seen.run() + " is still approved, so its list of file names and patient ids is kept in "
+                    + ApprovedFiles.folder(log) + ". The worker would continue that run without the networks that it had"
+                    + " trained. To leave it, decline it and purge again.");
+        }
+        for (AuditEntry seen : log.history().openRuns()) {
+            log.history()
+                    .undeliveredDecline(seen.run())
+                    .ifPresent(advice -> out.accept("Run " + seen.run() + " is declined. " + advice));
+        }
+        out.accept("Not touched: your data folder, backups, evaluation reports, and any dry run, evaluation or contact"
+                + " sheet that is not directly in " + state + ". Only the centre can erase what the site has sent.");
+        out.accept("While a run is open, a worker that starts caches the images that are then in the data folder.");
+    }
+
+    private void keep(Path path, String reason) {
+        if (Files.exists(path)) {
+            out.accept("Kept " + path + ": " + reason + ".");
+        }
+    }
+}
