@@ -83,5 +83,5 @@ await browser.run(async () => {
   await browser.turn('about to leave');
   await page.locator('#leave').click();
   await page.locator('#sure-yes').click();
-  await browser.until(page, () => /left/.test(document.querySelector('#badge').textContent));
+  await browser.until(page, () => /shut down/.test(document.querySelector('#badge').textContent));
 });

@@ -96,6 +96,8 @@ record SiteController(
         Collections.reverse(entries);
         Set<String> counted = new HashSet<>();
         return new Audit(
+                decisions.log().site(),
+                decisions.log().history().hasCopyAlarm(),
                 decisions.log().file().toString(),
                 decisions.reviews(),
                 view.refusals(),
@@ -156,7 +158,7 @@ record SiteController(
     }
 
     /** The audit view, with the latest entry first. */
-    record Audit(String file, List<RunReview> runs, Map<String, String> refusals, List<AuditEntry> entries) {}
+    record Audit(String site, boolean hasCopyAlarm, String file, List<RunReview> runs, Map<String, String> refusals, List<AuditEntry> entries) {}
 
     /**
      * The status that the page polls.

@@ -37,6 +37,11 @@ function examples(review) {
   return [element('p', 'Examples of the masks that would leave the site, the most detailed first:'), image];
 }
 
+/** Whether a run cannot go on until a person acts. A state is a label, optionally followed by a colon and a reason. */
+export function needsPerson(review) {
+  return /^(awaiting approval|paused: (?!paused by)|failed|left: cannot|declined\. )/.test(review.state);
+}
+
 function card(review, refusal, decide) {
   const buttons = element('div', undefined, 'tools');
   if (review.isApprovable) buttons.append(button('Approve', () => decide('approve', review)));
@@ -45,7 +50,7 @@ function card(review, refusal, decide) {
     ? `Differences from the last approved run, ${review.comparedWith}:${review.differences.length ? '' : ' none.'}`
     : 'The site has approved no other run.';
   const created = collapsible(
-    `${review.run} – ${review.state}`,
+    `Run ${review.run} – ${review.state}`,
     list(review.summary.split('\n')),
     ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
     ...(review.isApprovable ? examples(review) : []),
@@ -55,7 +60,7 @@ function card(review, refusal, decide) {
     element('p', review.decision ? `Last decision: ${review.decision}.` : 'Nobody has decided yet.', 'note'),
     buttons);
   created.className = 'run';
-  created.open = review.state === 'awaiting approval';
+  created.open = needsPerson(review);
   return created;
 }
 

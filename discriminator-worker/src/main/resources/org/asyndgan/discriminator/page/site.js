@@ -1,5 +1,5 @@
 // A site's own page. It polls its worker every two seconds while it is visible.
-import { showAudit } from './audit.js';
+import { needsPerson, showAudit } from './audit.js';
 import { Chart, csv } from './charts.js';
 import { bytes, duration, element, number, save } from './format.js';
 import { cell, overlay, picture, showLegend, sized } from './pictures.js';
@@ -56,7 +56,8 @@ async function refresh() {
 function stateOfSite() {
   if (site.state === 'taking part' || site.state === 'training its denoiser') return site.state;
   if (worker.pause) return 'paused';
-  return audit.runs.some((run) => run.state === 'awaiting approval') ? 'awaiting approval' : site.state;
+  const waiting = audit.runs.find(needsPerson);
+  return waiting ? waiting.state.split(/[:.]/)[0] : site.state;
 }
 
 function show() {
@@ -67,13 +68,15 @@ function show() {
     shownGallery = '';
     for (const id of ['settings', 'batch', 'gallery']) find(id).replaceChildren();
   }
-  find('name').textContent = facts ? `${facts.site} in run ${facts.run}` : '';
-  document.title = facts ? `${facts.site}: ${site.state} – AsynDGAN site` : 'AsynDGAN site';
+  find('name').textContent = facts ? `${facts.site} in run ${facts.run}` : audit.site;
+  document.title = `${audit.site}: ${site.state} – AsynDGAN site`;
+  for (const section of document.querySelectorAll('.of-run')) section.hidden = !facts;
   find('big-batches').textContent = number(site.batches);
   find('big-received').textContent = bytes(worker.bytesReceived);
   find('big-sent').textContent = bytes(worker.bytesSent);
-  const pause = worker.pause && `Paused by ${worker.pause.by} at ${worker.pause.at}. ${worker.pause.text ?? ''}`;
-  const alerts = [pause, site.problem].filter((text) => text);
+  const pause = worker.pause && `Paused by ${worker.pause.by} at ${worker.pause.at.slice(0, 19).replace('T', ' ')} UTC. ${worker.pause.text ?? ''}`;
+  const waiting = pause ? [] : audit.runs.filter(needsPerson).map((run) => `Run ${run.run} needs your attention; see Runs below.`);
+  const alerts = [pause, ...waiting, site.problem].filter((text) => text);
   find('alerts').hidden = alerts.length === 0;
   find('alerts').firstElementChild.replaceChildren(...alerts.map((text) => element('li', text)));
   showPart();
@@ -91,7 +94,7 @@ function show() {
 function showState() {
   const badge = find('badge');
   const tone = { 'training its denoiser': 'good', 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
-  const text = isLost ? (hasLeft ? 'left; the worker has exited' : 'no response from the worker') : site.state;
+  const text = isLost ? (hasLeft ? 'shut down; the worker has exited' : 'no response from the worker') : site.state;
   if (badge.textContent !== text) badge.textContent = text;
   badge.className = `badge ${isLost ? 'bad' : tone}`;
   find('age').textContent = !site?.judged ? '' : `last batch scored ${duration(Math.max(0, Date.now() - clockSkew - site.judged.at))} ago`;
@@ -105,11 +108,15 @@ function showPart() {
   find('part-note').textContent = `Waiting for ${worker.waitingFor}.`;
 }
 
+const stillInRun = 'This is not a withdrawal: the masks that the site has sent stay in the run and its data set. To withdraw, decline the run.';
+
 const questions = {
-  pause: ['Pause this site?', 'The site saves its state, stops reading and sending, and joins no other run. The run continues'
-    + ' without it and records the pause in its journal. The site stays paused until you resume it, even after a restart.', 'Pause'],
-  leave: ['Leave the run?', 'The site saves its state, notifies the centre, and shuts down its worker and this page. The run continues'
-    + ' without it. Data already sent cannot be recalled. After a restart, the site stays paused until you resume it.', 'Leave'],
+  pause: ['Pause this site?', 'The site saves its state and sends nothing more until you resume it, even after a restart.'
+    + ` The run may have to wait for it. ${stillInRun}`, 'Pause'],
+  leave: ['Shut down the worker?', 'The site saves its state, notifies the centre, and stops its worker and this page.'
+    + ` After a restart, it stays paused until you resume it. ${stillInRun}`, 'Shut down'],
+  'take-part': ['Resume despite the copy alarm?', 'A synthetic image may have been a copy of one of yours (ADG-450).'
+    + ' Resuming clears the alarm, so investigate it first.', 'Resume'],
 };
 
 /** Returns whether the worker accepted the decision. */
@@ -131,7 +138,7 @@ async function post(path, parameters, done) {
 }
 
 async function choose(name) {
-  const isAccepted = await post(`api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Resuming.' }[name]);
+  const isAccepted = await post(`api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Shutting down.', 'take-part': 'Resuming.' }[name]);
   hasLeft ||= isAccepted && name === 'leave';
 }
 
@@ -155,7 +162,8 @@ function decide(decision, review) {
   }
   const question = decision === 'approve'
     ? [`Approve run ${review.run}?`, 'The site publishes what the summary lists and starts sending gradients. Data that has been sent cannot be recalled.', 'Approve']
-    : [`Decline run ${review.run}?`, 'The run continues without this site. You can still approve it later.', 'Decline'];
+    : [`Decline run ${review.run}?`, 'The run continues without this site. If the site has joined, this withdraws it, and its masks'
+      + ' are left out of the data set. You can still approve the run again while it is open.', 'Decline'];
   confirm(question, () => post(`api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
 
@@ -322,7 +330,7 @@ function showSettings() {
 
 find('pause').addEventListener('click', () => ask('pause'));
 find('leave').addEventListener('click', () => ask('leave'));
-find('take-part').addEventListener('click', () => choose('take-part'));
+find('take-part').addEventListener('click', () => (audit.hasCopyAlarm ? ask('take-part') : choose('take-part')));
 find('sure-no').addEventListener('click', () => find('sure').close());
 for (const id of ['opacity', 'brightness', 'zoom']) {
   find(id).addEventListener('input', () => { showBatch(true); showGallery(true); });
