@@ -158,7 +158,13 @@ record SiteController(
     }
 
     /** The audit view, with the latest entry first. */
-    record Audit(String site, boolean hasCopyAlarm, String file, List<RunReview> runs, Map<String, String> refusals, List<AuditEntry> entries) {}
+    record Audit(
+            String site,
+            boolean hasCopyAlarm,
+            String file,
+            List<RunReview> runs,
+            Map<String, String> refusals,
+            List<AuditEntry> entries) {}
 
     /**
      * The status that the page polls.

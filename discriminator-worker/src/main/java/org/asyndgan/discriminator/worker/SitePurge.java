@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -88,7 +86,9 @@ public final class SitePurge {
         remove(state.resolve("inspect.png"), "a contact sheet with real images");
         for (Path folder : entries(state, name -> true)) {
             if (Files.isDirectory(folder.resolve("site-" + site))) {
-                remove(folder.resolve("site-" + site), "the denoiser and the discriminator of run " + folder.getFileName());
+                remove(
+                        folder.resolve("site-" + site),
+                        "the denoiser and the discriminator of run " + folder.getFileName());
             } else if (DryRun.hasWritten(folder)) {
                 remove(folder, "a dry run's masks and real images");
             } else if (Files.exists(folder.resolve("results/settings.json"))) {
@@ -128,12 +128,15 @@ public final class SitePurge {
 
     private void describeRest() {
         keep(log.file(), "the audit log, which holds your decisions and names no patient");
-        keep(log.sibling(".answers"), "the count and checksums of the answers sent, which limit what the centre can ask");
+        keep(
+                log.sibling(".answers"),
+                "the count and checksums of the answers sent, which limit what the centre can ask");
         keep(log.sibling(".secret"), "the site's random secret");
         out.accept("Kept the privacy ledger, if the site has one: without it, the same budget could be spent again.");
         for (AuditEntry seen : approvedRuns()) {
             out.accept("Run " + seen.run() + " is still approved, so its list of file names and patient ids is kept in "
-                    + ApprovedFiles.folder(log) + ". The worker would continue that run without the networks that it had"
+                    + ApprovedFiles.folder(log)
+                    + ". The worker would continue that run without the networks that it had"
                     + " trained. To leave it, decline it and purge again.");
         }
         for (AuditEntry seen : log.history().openRuns()) {

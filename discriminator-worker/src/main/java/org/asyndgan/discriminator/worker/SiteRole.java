@@ -1,10 +1,9 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.FileErrors;
-import java.io.IOException;
-import jakarta.annotation.PreDestroy;
 import io.micronaut.context.annotation.Requires;
+import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.EnumSet;
@@ -17,6 +16,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;

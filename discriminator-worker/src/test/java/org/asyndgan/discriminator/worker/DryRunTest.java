@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,8 @@ class DryRunTest {
                 .contains("train a DENOISER for at most 3 steps", "at most 3396 draft batches", "--withhold-denoiser")
                 .contains("The site uses its denoiser", "held-out ones", "REAL IMAGES");
         assertThat(files("leaves/never-sent")).hasSize(4);
-        assertThat(Files.getPosixFilePermissions(folder.resolve("leaves"))).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("leaves")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(ImageIO.read(folder.resolve("leaves/never-sent/reconstruction-1.png")
                                 .toFile())
                         .getWidth())

@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +11,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -388,11 +388,14 @@ class SiteWorkerIT {
     void aPurgeIsRefusedWhileTheWorkerRunsAndLaterLeavesOnlyTheRecords() throws IOException {
         Path state = folder.resolve("state");
         DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN), state.resolve("review"), (steps, maxSteps) -> {});
+                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN),
+                state.resolve("review"),
+                (steps, maxSteps) -> {});
         RunSettings run = open(RUN);
         Started site = answer(start(privacy()), run, 0, 1);
         List<String> lines = new ArrayList<>();
-        assertThatThrownBy(() -> SitePurge.run(person().log(), "Ada", lines::add)).hasMessageContaining("ADG-453");
+        assertThatThrownBy(() -> SitePurge.run(person().log(), "Ada", lines::add))
+                .hasMessageContaining("ADG-453");
         site.stop();
         assertThat(filesBelow(state))
                 .filteredOn(file -> file.toString().matches(".*(safetensors|[.]files/|[.]examples/|cache/.*/.*/).*"))
@@ -401,7 +404,8 @@ class SiteWorkerIT {
                         .isEqualTo(PosixFilePermissions.fromString("rw-------")));
 
         SitePurge.run(person().log(), "Ada", lines::add);
-        assertThat(String.join("\n", lines)).contains("cached real images", "discriminator of run run", "still approved");
+        assertThat(String.join("\n", lines))
+                .contains("cached real images", "discriminator of run run", "still approved");
         assertThat(files(state.resolve("site-mercy.files"))).hasSize(1);
         person().decline(run.name(), "Ada", "");
         SitePurge.run(person().log(), "Ada", lines::add);

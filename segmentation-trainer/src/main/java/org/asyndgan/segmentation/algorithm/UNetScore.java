@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.algorithm;
 
-import org.asyndgan.base.PrivateFiles;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -16,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 

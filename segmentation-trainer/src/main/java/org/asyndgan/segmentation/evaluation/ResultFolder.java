@@ -81,7 +81,7 @@ public record ResultFolder(Path path) {
     public void write(String file, AtomicFile.Writing writing) {
         try {
             PrivateFiles.createFolderIfMissing(path);
- PrivateFiles.write(path.resolve(file), writing);
+            PrivateFiles.write(path.resolve(file), writing);
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE,

@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.prediction;
 
-import org.asyndgan.base.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Fit;

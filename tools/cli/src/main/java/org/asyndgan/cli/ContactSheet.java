@@ -56,7 +56,8 @@ public final class ContactSheet {
     /** Returns the same masks as {@link #write(Path, DatasetFolder, RunSettings)}, without writing a sheet. */
     static List<CaseMask> masks(DatasetFolder data, RunSettings run) {
         return shownSites(data).stream()
-                .flatMap(site -> firstCases(site, run).caseMasks(Split.TRAIN, run.image().sliceSpacing()).stream())
+                .flatMap(site ->
+                        firstCases(site, run).caseMasks(Split.TRAIN, run.image().sliceSpacing()).stream())
                 .toList();
     }
 

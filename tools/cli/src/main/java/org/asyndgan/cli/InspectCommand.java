@@ -1,9 +1,9 @@
 package org.asyndgan.cli;
 
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -72,8 +72,9 @@ public final class InspectCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         if (profile != null && spec.commandLine().getParseResult().hasMatchedOption("--sheet")) {
-            throw new IllegalArgumentException("--profile cannot be combined with --sheet, because the profile is sent to"
-                    + " the centre and the sheet shows real images; run the command once for each");
+            throw new IllegalArgumentException(
+                    "--profile cannot be combined with --sheet, because the profile is sent to"
+                            + " the centre and the sheet shows real images; run the command once for each");
         }
         DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
         if (profile != null

@@ -1,6 +1,5 @@
 package org.asyndgan.cli;
 
-import org.asyndgan.discriminator.worker.SitePurge;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.RunReview;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.worker.SitePurge;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

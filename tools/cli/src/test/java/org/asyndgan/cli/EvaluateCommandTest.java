@@ -1,12 +1,12 @@
 package org.asyndgan.cli;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,8 @@ class EvaluateCommandTest {
                 .contains("Dice on own patients")
                 .doesNotContain("other sites");
         assertThat(root.resolve("out/results/image-cache")).doesNotExist();
-        assertThat(Files.getPosixFilePermissions(root.resolve("out/report.html"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(root.resolve("out/report.html")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
                 .contains("ADG-623", "synthetic was");
     }

@@ -1,6 +1,5 @@
 package org.asyndgan.cli;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +68,8 @@ class VolumesTest {
                         "  Classes: 0 background, 1 liver",
                         folder.resolve("sheet.png").toString());
 
-        assertThat(Files.getPosixFilePermissions(folder.resolve("sheet.png"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("sheet.png")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         BufferedImage sheet = ImageIO.read(folder.resolve("sheet.png").toFile());
         int side = 2 * SIDE;
         // The first image gets brighter to the right, and the right half of the mask beside it is liver.

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.PrivateFiles;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,12 +9,12 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.image.BodyCoverage;
 
 /** The file of one case in a {@link CaseCache}: its slices, an index in JSON, the index's length, and a CRC-32C of all that. */

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.PrivateFiles;
 import java.awt.Point;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** Writes images and label maps as PNG files that {@link SiteDataset} reads. */

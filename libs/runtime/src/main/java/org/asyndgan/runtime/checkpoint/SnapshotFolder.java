@@ -1,6 +1,5 @@
 package org.asyndgan.runtime.checkpoint;
 
-import org.asyndgan.base.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
 
 /** Keeps the three latest snapshots as files such as {@code snapshot-000000000123.safetensors}. Not thread-safe. */
 public final class SnapshotFolder implements SnapshotStore {

@@ -1,6 +1,5 @@
 package org.asyndgan.cli.plan;
 
-import org.asyndgan.base.PrivateFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -13,11 +12,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;

@@ -1,14 +1,12 @@
 package org.asyndgan.cli.progress;
 
-import org.asyndgan.base.PrivateFiles;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.asyndgan.base.PrivateFiles;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
@@ -73,7 +71,7 @@ public final class LogFile {
     static void createPrivate(Path file) {
         try {
             PrivateFiles.createFolderIfMissing(file.getParent());
- PrivateFiles.createFile(file);
+            PrivateFiles.createFile(file);
         } catch (IOException | UnsupportedOperationException ignored) {
             // Either the file already exists, or the worker will report an unusable state folder (ADG-511).
         }
