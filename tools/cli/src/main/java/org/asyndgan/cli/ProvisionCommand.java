@@ -22,12 +22,12 @@ import picocli.CommandLine.Spec;
         name = "provision",
         description = {
             "Sets up a federation for all of its runs: a CA, one kit per party, and their ACLs on the brokers.",
-            "The first call only creates files, which the brokers and the registry proxy need to start. Later calls"
+            "The first call only creates files, among them a Compose file that starts the servers. Later calls"
                     + " reuse the sites, addresses and keys, and update the servers."
         },
         footer = {
-            "  ./asyndgan provision --out federation --sites mercy,st-mary,charite \\",
-            "      --brokers kafka.example.org:9093 --admin-brokers 10.0.0.5:9094 \\",
+            "  ./asyndgan provision --out federation --sites mercy,st-mary \\",
+            "      --brokers kafka.example.org:9093 --admin-brokers 127.0.0.1:9094 \\",
             "      --registry https://kafka.example.org:8443",
             "  ./asyndgan provision --out federation",
             "  ./asyndgan provision --out federation --renew",
@@ -110,15 +110,22 @@ public final class ProvisionCommand implements Runnable {
         }
         Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::printHelmCommands);
         if (offline || existing.isEmpty()) {
-            print(
-                    "Next: start the brokers and the registry proxy (docs/deploy.md), then run ./asyndgan provision --out "
-                            + out);
+            printNextStep(federation);
             return;
         }
         print("Connecting to " + addresses.adminBrokers() + ".");
         Kit operator = Kit.read(federation.kit("operator"));
         federation.provision(new LinkSettings(operator.federation(), operator.broker(), operator.registry()));
         print("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
+    }
+
+    private void printNextStep(Federation federation) {
+        print(federation
+                .composeFile()
+                .map(file -> "Next: build the image (docs/deploy.md). Then start the servers and create the users with"
+                        + " docker compose --project-directory " + file.getParent() + " up --detach")
+                .orElse("Next: start the brokers and the registry proxy (docs/deploy.md), then run"
+                        + " ./asyndgan provision --out " + out));
     }
 
     private void printHelmCommands(String site) {

@@ -27,7 +27,7 @@ class ProvisionCommandTest {
     @Test
     void theFirstCallNeedsNoBrokersAndLaterOnesRememberTheAddresses() {
         assertThat(provision(FIRST + "https://127.0.0.1:3")).isZero();
-        assertThat(output.toString()).contains("Next:", "docs/deploy.md");
+        assertThat(output.toString()).contains("Next:", "docs/deploy.md", "docker compose");
 
         assertThat(provision("--add-site charite --offline")).isZero();
         assertThat(output.toString()).contains("generic charite-kit --from-file=charite", "helm install charite ");

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Writes the configuration that all brokers of a federation share. It does not include their addresses.
+ * Writes the configuration that all brokers of a federation share, and the complete configuration of a single broker.
  *
  * <p>The SITES listener is for workers and requires a certificate and a password. ADMIN and CONTROLLER are for the
  * operator and other brokers and require only a certificate.
@@ -12,10 +12,38 @@ import java.util.Map;
 final class BrokerFile {
 
     static final String NAME = "broker.properties";
+    static final String SINGLE = "server.properties";
+
+    private static final String CONTROLLER = "127.0.0.1:9099";
 
     private BrokerFile() {}
 
     static void write(Path folder, Kit kit) {
+        Secrets.write(
+                folder.resolve(NAME),
+                "Shared by all brokers. Add the listeners of each; see docs/deploy.md.",
+                shared(kit));
+    }
+
+    static void writeSingle(Path folder, Kit kit, FederationAddresses addresses) {
+        Map<String, String> settings = shared(kit);
+        String admin = "ADMIN://" + addresses.adminBrokers();
+        settings.put("process.roles", "broker,controller");
+        settings.put("node.id", "1");
+        settings.put("controller.quorum.voters", "1@" + CONTROLLER);
+        settings.put("listeners", "SITES://:" + addresses.brokerPort() + "," + admin + ",CONTROLLER://" + CONTROLLER);
+        settings.put("advertised.listeners", "SITES://" + addresses.brokers() + "," + admin);
+        settings.put("offsets.topic.replication.factor", "1");
+        settings.put("transaction.state.log.replication.factor", "1");
+        settings.put("transaction.state.log.min.isr", "1");
+        settings.put("transaction.state.log.num.partitions", "1");
+        Secrets.write(
+                folder.resolve(SINGLE),
+                "All settings of a federation's only broker. provision rewrites this file; see docs/deploy.md.",
+                settings);
+    }
+
+    private static Map<String, String> shared(Kit kit) {
         Map<String, String> settings = kit.tls("", Path.of(""));
         settings.put("listener.security.protocol.map", "SITES:SASL_SSL,ADMIN:SSL,CONTROLLER:SSL");
         settings.put("inter.broker.listener.name", "ADMIN");
@@ -38,9 +66,11 @@ final class BrokerFile {
         settings.put("connections.max.reauth.ms", "600000");
         // Kafka's default is in /tmp. An explicit log.dirs takes precedence.
         settings.put("log.dir", "/var/lib/kafka");
-        Secrets.write(
-                folder.resolve(NAME),
-                "Shared by all brokers. Add the listeners of each; see docs/deploy.md.",
-                settings);
+        // The operating system sizes the buffers, which Kafka's defaults keep too small for distant sites.
+        settings.put("socket.send.buffer.bytes", "-1");
+        settings.put("socket.receive.buffer.bytes", "-1");
+        // With the default, a transaction waits 20 ms if the previous one's markers are not written yet.
+        settings.put("add.partitions.to.txn.retry.backoff.ms", "1");
+        return settings;
     }
 }

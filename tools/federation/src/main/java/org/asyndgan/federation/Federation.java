@@ -29,6 +29,7 @@ import org.asyndgan.protocol.SiteId;
  * <pre>
  * federation.json    sites and addresses
  * authority/         certificate and key of the CA
+ * compose.yml        runs the servers, if there is one broker; their data is in servers/
  * broker/  registry-proxy/  operator/
  * kits/generator  kits/segmenter  kits/live  kits/SITE
  * </pre>
@@ -104,6 +105,11 @@ public final class Federation {
     /** Returns the kit folder of a site or of another party, such as the generator. */
     public Path kit(String party) {
         return (SERVERS.contains(party) || party.equals(Kit.OPERATOR) ? folder : folder.resolve("kits")).resolve(party);
+    }
+
+    /** Returns the Compose file that runs the servers, or empty if the federation has several brokers or proxies. */
+    public Optional<Path> composeFile() {
+        return file.addresses().isOneMachine() ? Optional.of(folder.resolve(ComposeFile.NAME)) : Optional.empty();
     }
 
     /** Returns the kits that this instance created or changed; their owners need new copies. */
@@ -187,6 +193,10 @@ public final class Federation {
             boolean exists = Files.exists(kit(party).resolve(Kit.SETTINGS));
             Optional<Kit> old = exists ? Optional.of(Kit.read(kit(party))) : Optional.empty();
             writeKit(party, old.filter(kit -> kit.user().equals(file.userOf(party))));
+        }
+        if (file.addresses().isOneMachine()) {
+            BrokerFile.writeSingle(kit(Kit.BROKER), Kit.read(kit(Kit.BROKER)), file.addresses());
+            ComposeFile.write(folder, file.addresses(), authority);
         }
     }
 

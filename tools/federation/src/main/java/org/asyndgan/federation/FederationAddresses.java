@@ -2,6 +2,7 @@ package org.asyndgan.federation;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.kafka.codec.Topics;
@@ -18,6 +19,9 @@ public record FederationAddresses(
         String name, String brokers, String adminBrokers, String registry, List<String> hosts) {
 
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
+    private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(/|$)");
+    private static final int BROKER_PORT = 9093;
+    private static final int PROXY_PORT = 8443;
 
     /** Throws an {@link IllegalArgumentException} if a value is not valid in a kit. */
     public FederationAddresses {
@@ -43,6 +47,27 @@ public record FederationAddresses(
                 .filter(host -> !host.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    /** Whether there is one broker and one proxy, which the Compose file can run. */
+    boolean isOneMachine() {
+        return Stream.of(brokers, adminBrokers, registry).noneMatch(list -> list.contains(","));
+    }
+
+    /** Returns the port of the only broker's SITES listener. */
+    int brokerPort() {
+        return listeningPort(brokers, BROKER_PORT);
+    }
+
+    /** Returns the port of the only proxy. */
+    int proxyPort() {
+        return listeningPort(registry, PROXY_PORT);
+    }
+
+    /** An address with port 443 belongs to HAProxy, which forwards to the server's usual port. */
+    private static int listeningPort(String address, int usual) {
+        Matcher port = PORT.matcher(address);
+        return port.find() && !port.group(1).equals("443") ? Integer.parseInt(port.group(1)) : usual;
     }
 
     /** Strips the port and path. An IPv6 address is in brackets if a port follows. */

@@ -23,7 +23,8 @@ record FederationFile(
         SortedSet<String> revoked,
         SortedSet<String> formerUsers) {
 
-    private static final String FILE = "federation.json";
+    static final String FILE = "federation.json";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     static Optional<FederationFile> in(Path folder) {

@@ -30,20 +30,11 @@ final class Secrets {
 
     /** Atomically writes a file with mode 0600. Creates a missing folder with mode 0700. */
     static void write(Path file, byte[] content) {
+        createFolder(file.getParent());
         try {
-            // Early updates of JDK 17 fail to "create" a symbolic link to a folder (JDK-8294193).
-            if (!Files.isDirectory(file.getParent())) {
-                Files.createDirectories(
-                        file.getParent(),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            }
             PrivateFiles.write(file, content);
         } catch (IOException e) {
-            throw new CodedException(
-                    ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
-                    "The file " + file + " cannot be written: " + FileErrors.reason(e)
-                            + ". Choose a writable folder with --out.",
-                    e);
+            throw notWritten(file, e);
         }
     }
 
@@ -52,5 +43,35 @@ final class Secrets {
         StringBuilder text = new StringBuilder("# " + comment + "\n");
         properties.forEach((name, value) -> text.append(name + "=" + value + "\n"));
         write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Creates a missing folder with mode 0700. */
+    static void createFolder(Path folder) {
+        try {
+            // Early updates of JDK 17 fail to "create" a symbolic link to a folder (JDK-8294193).
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectories(
+                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
+        } catch (IOException e) {
+            throw notWritten(folder, e);
+        }
+    }
+
+    /** Returns the numeric {@code UID:GID} of a file that this class has written. */
+    static String owner(Path file) {
+        try {
+            return Files.getAttribute(file, "unix:uid") + ":" + Files.getAttribute(file, "unix:gid");
+        } catch (IOException e) {
+            throw notWritten(file, e);
+        }
+    }
+
+    private static CodedException notWritten(Path file, IOException cause) {
+        return new CodedException(
+                ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
+                "The file " + file + " cannot be written: " + FileErrors.reason(cause)
+                        + ". Choose a writable folder with --out.",
+                cause);
     }
 }

@@ -177,6 +177,41 @@ class FederationTest {
     }
 
     @Test
+    void theComposeFileKeepsItsClusterIdAndHasNoSecret() throws IOException {
+        Path compose = make(MERCY).composeFile().orElseThrow();
+        String first = Files.readString(compose);
+
+        Federation later = make(LATE);
+        later.renew();
+
+        assertThat(compose).hasContent(first);
+        assertThat(first)
+                .containsPattern("CLUSTER_ID: \"\\w[\\w-]{21}\"")
+                .doesNotContain(Kit.read(later.kit("broker")).keyPassword());
+    }
+
+    @Test
+    void serversBehindPort443ListenOnTheirUsualPorts() {
+        var addresses = new FederationAddresses("f", "k.org:443", "10.0.0.5:9094", "https://r.org", List.of());
+
+        Federation created = new Federation(folder, addresses, List.of(MERCY), LIFE);
+
+        assertThat(created.composeFile().orElseThrow()).content().contains("8443:8443");
+        assertThat(created.kit("broker").resolve(BrokerFile.SINGLE))
+                .content()
+                .contains("\nlisteners=SITES://:9093,ADMIN://10.0.0.5:9094,", "listeners=SITES://k.org:443,");
+    }
+
+    @Test
+    void severalBrokersGetNoComposeFile() {
+        var addresses = new FederationAddresses("f", "a:9093,b:9093", "a:9094,b:9094", "https://a", List.of());
+
+        assertThat(new Federation(folder, addresses, List.of(MERCY), LIFE).composeFile())
+                .isEmpty();
+        assertThat(folder.resolve(ComposeFile.NAME)).doesNotExist();
+    }
+
+    @Test
     void brokersKeepTheirDataOutOfTmp() {
         assertThat(make(MERCY).kit("broker").resolve(BrokerFile.NAME)).content().contains("\nlog.dir=/var/lib/kafka\n");
     }
