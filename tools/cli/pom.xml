@@ -111,8 +111,8 @@
                     <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"><fileset dir="${dist.folder}"/></touch>
                     <delete file="${archive}"/>
                     <tar destfile="${archive}" compression="gzip" longfile="posix">
-                      <tarfileset dir="${dist.folder}" prefix="${dist.name}" filemode="755" includes="asyndgan"/>
-                      <tarfileset dir="${dist.folder}" prefix="${dist.name}" excludes="asyndgan"/>
+                      <tarfileset dir="${dist.folder}" prefix="${dist.name}" filemode="755" includes="asyndgan,infra/systemd/install-site"/>
+                      <tarfileset dir="${dist.folder}" prefix="${dist.name}" excludes="asyndgan,infra/systemd/install-site"/>
                     </tar>
                     <delete dir="${dist.folder}"/>
                     <checksum file="${archive}" algorithm="SHA-256" fileext=".sha256" format="MD5SUM" forceoverwrite="true"/>

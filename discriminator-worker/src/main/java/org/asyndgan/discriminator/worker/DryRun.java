@@ -95,7 +95,9 @@ final class DryRun {
         this.properties = properties;
         this.policyProperties = policyProperties;
         this.site = properties.site();
-        this.run = arguments.runFlags().apply(RunSettings.DEFAULT);
+        // The command line passes the run file's name as the worker's --run.
+        RunSettings unnamed = arguments.runFlags().apply(RunSettings.DEFAULT);
+        this.run = worker.run() == null ? unnamed : unnamed.with("name", worker.run());
         this.topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
         this.state = Path.of(worker.state());
         this.local = local;

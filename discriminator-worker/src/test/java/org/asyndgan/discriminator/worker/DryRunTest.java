@@ -92,6 +92,13 @@ class DryRunTest {
     }
 
     @Test
+    void namesTheRunAsItsRunFileDoes() {
+        run(Map.of("asyndgan.run", "pilot", "asyndgan.site.withhold-denoiser", true));
+
+        assertThat(folder.resolve("leaves/run.json")).content().containsPattern("\"name\" *: \"pilot\"");
+    }
+
+    @Test
     void refusesANonEmptyFolder() throws IOException {
         Path there = Files.createDirectories(folder.resolve("leaves"));
         Files.writeString(there.resolve("older.png"), "");

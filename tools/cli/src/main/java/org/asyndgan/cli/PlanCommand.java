@@ -94,6 +94,8 @@ public final class PlanCommand implements Callable<Integer> {
                     e);
         }
         out.println("Start the generator, and the sites' dry runs, with --run-file " + file);
+        out.println("If your federation has further sites, the generator waits for them unless you add --sites "
+                + String.join(",", data.sites().keySet()));
         return 0;
     }
 

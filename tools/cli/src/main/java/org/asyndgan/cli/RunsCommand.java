@@ -1,9 +1,14 @@
 package org.asyndgan.cli;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
@@ -26,12 +31,11 @@ import picocli.CommandLine.Spec;
             "Lists the runs that a site has seen, approves or declines a run, and pauses, resumes or purges the site.",
             "Operates on the site's state folder. A running worker applies each decision immediately."
         },
-        footer = {
-            "  ./asyndgan runs",
-            "  ./asyndgan runs show pilot",
-            "  ./asyndgan runs approve pilot --sha256 HASH --by 'A. Meier'"
+        footer = {"  ./asyndgan runs", "  ./asyndgan runs show pilot", "  ./asyndgan runs approve pilot --by 'A. Meier'"
         })
 public final class RunsCommand implements Runnable {
+
+    private static final int CODE_LENGTH = 6;
 
     @Spec
     private CommandSpec spec;
@@ -90,6 +94,18 @@ public final class RunsCommand implements Runnable {
     void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
         SiteDecisions decisions = decisions();
         RunReview review = decisions.review(run);
+        describe(review, decisions);
+        String where = (state == null ? "" : " --state " + state) + (site == null ? "" : " --name " + site);
+        if (review.isApprovable()) {
+            print("To approve: asyndgan runs approve " + run + " --sha256 " + review.sha256() + where);
+        }
+        if (review.isDeclinable()) {
+            print("To decline: asyndgan runs decline " + run + where);
+        }
+    }
+
+    private void describe(RunReview review, SiteDecisions decisions) {
+        String run = review.run();
         print("Run file, with SHA-256 " + review.runFileSha256() + ":\n" + review.runFile());
         print(review.summary() + "\n");
         Optional<String> mask = decisions.examples().firstAsText(run);
@@ -108,32 +124,51 @@ public final class RunsCommand implements Runnable {
         }
         print("\nState: " + review.state());
         print("Last decision: " + (review.decision().isEmpty() ? "none" : review.decision()));
-        String where = (state == null ? "" : " --state " + state) + (site == null ? "" : " --name " + site);
-        if (review.isApprovable()) {
-            print("To approve: asyndgan runs approve " + run + " --sha256 " + review.sha256() + where);
-        }
-        if (review.isDeclinable()) {
-            print("To decline: asyndgan runs decline " + run + where);
-        }
     }
 
     @Command(
             mixinStandardHelpOptions = true,
             name = "approve",
-            footer = "  ./asyndgan runs approve pilot --sha256 HASH",
+            footer = {"  ./asyndgan runs approve pilot", "  ./asyndgan runs approve pilot --sha256 HASH"},
             description =
                     "Lets the site join a run, until it ends or the run file or the site's settings or data change.")
     void approve(
             @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
             @Option(
                             names = "--sha256",
-                            required = true,
                             paramLabel = "HASH",
-                            description = "The hash in the command that `runs show` prints.")
-                    String sha256) {
+                            description =
+                                    "The hash that `runs show` prints. Without it, the run is shown and you are asked.")
+                    String sha256)
+            throws IOException {
+        String confirmed = sha256 != null ? sha256 : confirm(run);
+        // Reads the log again, because the run may have changed while the person was reading.
         SiteDecisions decisions = decisions();
-        decisions.approve(run, sha256, by());
+        decisions.approve(run, confirmed, by());
         print("Run " + run + " is approved." + (decisions.pause().isPresent() ? " The site is paused." : ""));
+    }
+
+    /** Shows a run and returns the hash of what was shown. The answer is part of that hash, so it cannot be given unseen. */
+    private String confirm(String run) throws IOException {
+        SiteDecisions decisions = decisions();
+        RunReview review = decisions.review(run);
+        describe(review, decisions);
+        if (!review.isApprovable()) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_APPROVABLE,
+                    "Run " + run + " is not awaiting approval. Its state and the last decision are shown above.");
+        }
+        String code = review.sha256().substring(0, CODE_LENGTH);
+        print("\nTo approve what is shown above, type " + code + " and press Enter. Any other answer cancels.");
+        spec.commandLine().getOut().flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        if (answer == null || !answer.strip().equalsIgnoreCase(code)) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_SEEN,
+                    "Run " + run + " was not approved, because the answer was not " + code
+                            + ". Repeat the command, or pass --sha256 in a script.");
+        }
+        return review.sha256();
     }
 
     @Command(

@@ -33,7 +33,8 @@ class DocsTest {
     private static final Set<String> FOREIGN_TYPES = Set.of("StandardAuthorizer", "JsonEncoder");
 
     /** Third-party flags in the documentation: Docker, Kafka and gdcmconv. */
-    private static final Set<String> FOREIGN_FLAGS = Set.of("--build", "--cluster-id", "--entity-type", "--raw");
+    private static final Set<String> FOREIGN_FLAGS =
+            Set.of("--build", "--cluster-id", "--entity-type", "--project-directory", "--raw");
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
