@@ -42,7 +42,9 @@ import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
  */
 public final class SegmentationTraining implements AutoCloseable {
 
-    private static final int VALIDATE_EVERY = 50;
+    /** The number of steps between two validations. */
+    public static final int VALIDATE_EVERY = 50;
+
     private static final String BEST_WEIGHTS = "best-weights";
 
     private final RunSettings run;

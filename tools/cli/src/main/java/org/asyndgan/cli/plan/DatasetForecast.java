@@ -25,8 +25,9 @@ public final class DatasetForecast {
         long samples =
                 run.samples(run.asksForVolumes() ? images : images * run.image().views());
         long bytes = samples * run.bytesPerSample();
-        double seconds =
-                samples * new RunForecast(times(run, denoisers), sites, denoisers, 0, 0, 1, images).sample(run);
+        var forecast =
+                RunForecast.ofOneCore(times(run, denoisers), sites, denoisers, new RunForecast.Images(images, 0, 0));
+        double seconds = samples * forecast.sample(run);
         long batches = RunDisk.ofBatches(run, sites);
         return List.of(
                 "Data set: about " + samples + " synthetic images for " + images + " real ones, "

@@ -37,8 +37,18 @@ public record RunFolder(Path path) {
     private static final String MARKER = ".asyndgan-run";
 
     /** The files and subfolders that may exist before the generator's first step. */
-    private static final Set<String> BEFORE_FIRST_STEP =
-            Set.of("data", "data.part", "broker", "registry", "state", "logs", "run.json", LOCAL, THREADS, MARKER);
+    private static final Set<String> BEFORE_FIRST_STEP = Set.of(
+            "data",
+            "data.part",
+            "broker",
+            "registry",
+            "state",
+            "baselines",
+            "logs",
+            "run.json",
+            LOCAL,
+            THREADS,
+            MARKER);
 
     /**
      * Creates the folder of a new run, replacing a run that failed before its first step. A run that is still starting

@@ -42,6 +42,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** A run should end within 1.2 times its budget, and needs some of that margin for its report. */
     private static final double MAX_OVERRUN = 1.1;
 
+    private static final double MIN_BUDGET_USE = 0.9;
+
     private static final double MAX_DATASET_SHARE = 0.2;
     private static final long MIN_SAMPLES = 2000;
 
@@ -78,17 +80,19 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                             ? TrainingSet.baselines(data.siteNames()).size()
                             : 0);
             int cores = Runtime.getRuntime().availableProcessors();
+            StepTimes times = StepTimes.measure(denoisers > 0 ? run : run.withoutDraft());
             RunForecast forecast = new RunForecast(
-                    StepTimes.measure(denoisers > 0 ? run : run.withoutDraft()),
+                    local.hasDifferentialPrivacy() ? times.withDifferentialPrivacy() : times,
+                    Overheads.TYPICAL,
                     sites,
                     denoisers,
                     uNets,
                     laterUNets,
                     cores,
-                    images.trainImages());
+                    RunForecast.Images.of(images));
             run = withSchedule(run, maxPatch(run), forecast, candidate -> RunMemory.of(candidate, sites, denoisers)
                     .fits());
-            notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
+            notes.accept(describeTime(run, forecast));
             if (run.generator().samples() != requested.generator().samples()) {
                 notes.accept("To fit the time, the data set has about "
                         + run.generator().samples() + " images; `asyndgan generate` makes more");
@@ -123,6 +127,35 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return hours.isEmpty()
                 ? Optional.empty()
                 : Optional.of(start.plusSeconds((long) (MAX_OVERRUN * Math.min(seconds(), Integer.MAX_VALUE))));
+    }
+
+    /** States the estimated time, and why it differs from the budget if it does. */
+    String describeTime(RunSettings run, RunForecast forecast) {
+        double estimate = forecast.seconds(run);
+        if (hours.isPresent()) {
+            // The deadline ends the combined U-Nets.
+            estimate = Math.min(
+                    estimate,
+                    Math.max(
+                            MAX_OVERRUN * seconds(),
+                            forecast.withoutCombinedUNets().seconds(run)));
+        }
+        String time = "about " + RunForecast.time(estimate) + " on " + forecast.cores()
+                + (forecast.cores() == 1 ? " core" : " cores");
+        String budget = hours.isPresent() ? "--hours " + hours.getAsDouble() : "the default of --hours 1";
+        if (estimate > MAX_OVERRUN * seconds()) {
+            return "This run cannot keep to " + budget + ": it needs " + time
+                    + ", although every stage that you have not set is as short as it can be. For a better data set,"
+                    + " raise --hours; for a faster run, " + (local.baselines() ? "add --no-baselines or " : "")
+                    + "lower --image-size.";
+        }
+        if (hours.isPresent() && estimate < MIN_BUDGET_USE * seconds()) {
+            return "This run will not use all of " + budget + ": it takes " + time
+                    + (given.contains("steps")
+                            ? ", because --steps is set."
+                            : ", because longer training needs --steps.");
+        }
+        return "This run will take " + time + (hours.isEmpty() ? "; --hours changes that" : "");
     }
 
     /** The number of sites that will train a denoiser. */

@@ -42,9 +42,14 @@ public record StepTimes(
         double generation, double generator, double discriminator, double uNet, double denoising, double denoiser) {
 
     static final int DENOISER_WIDTH = 32;
+    static final int SIDE = 64;
 
-    private static final int SIDE = 64;
     private static final int BATCH = 2;
+
+    /** The U-Net is timed on its own batches up to this size, because its time per pixel is higher on small ones. */
+    private static final int MAX_U_NET_SIDE = 256;
+
+    private static final int MAX_U_NET_PIXELS = MAX_U_NET_SIDE * MAX_U_NET_SIDE;
 
     /** Enough steps to warm up the JIT compiler; the first passes are many times slower. */
     private static final int MIN_STEPS = 6;
@@ -52,6 +57,7 @@ public record StepTimes(
     private static final double SECONDS_EACH = 0.8;
     private static final double NANOS = 1e9;
     private static final double RATE = 1e-4;
+    private static final double DP_SGD_FACTOR = 8;
 
     /** Measures the times on a single thread, as the workers use. This takes a few seconds. */
     public static StepTimes measure(RunSettings run) {
@@ -79,19 +85,28 @@ public record StepTimes(
             Runnable answer = () -> architecture
                     .inputs()
                     .imageGradient(discriminator, discriminator.forward(both.rows(0, BATCH)), run.classes());
-            NamedTensors images = NamedTensors.generate(uNet.inputNames(), name -> images(BATCH, run.channels(), side));
+            int uNetSide = Math.min(run.uNetPatchSize(), Math.max(MAX_U_NET_SIDE, run.sizeMultiple()));
+            int uNetRows =
+                    Math.max(1, Math.min(run.segmentation().batchSize(), MAX_U_NET_PIXELS / (uNetSide * uNetSide)));
+            NamedTensors images =
+                    NamedTensors.generate(uNet.inputNames(), name -> images(uNetRows, run.channels(), uNetSide));
             double pixels = (double) BATCH * side * side;
             DenoiserTimes ofDenoiser = run.hasDraft() ? measureDenoiser(run) : new DenoiserTimes(0, 0);
             return new StepTimes(
                     seconds(() -> generator.forward(inputs.get(), seeds)) / pixels,
                     secondsOfStep(generator, inputs, seeds) / pixels,
                     (secondsOfStep(discriminator, () -> both) + seconds(answer)) / pixels,
-                    secondsOfStep(uNet, () -> images) / pixels,
+                    secondsOfStep(uNet, () -> images) / (uNetRows * uNetSide * uNetSide),
                     ofDenoiser.forward,
                     ofDenoiser.step);
         } finally {
             Engine.useThreads(threads);
         }
+    }
+
+    /** The times with DP-SGD, in which a discriminator computes the gradient of each of 8 real images separately. */
+    StepTimes withDifferentialPrivacy() {
+        return new StepTimes(generation, generator, DP_SGD_FACTOR * discriminator, uNet, denoising, denoiser);
     }
 
     /** Uses a full batch, because Muon's time does not depend on the number of pixels. */

@@ -144,7 +144,7 @@ public final class LocalRun {
         }
     }
 
-    /** Follows what precedes the generator's first step: the sites' denoisers, and the new masks. */
+    /** Follows what precedes the generator's first step: the sites' denoisers, and the new masks, which leave cores for the baselines. */
     private void prepare(BooleanSupplier read) {
         BooleanSupplier areSitesReady = () -> recorder.areMasksBegun() || hasReached(1);
         await(read, () -> recorder.areDenoisersBegun() || areSitesReady.getAsBoolean());
@@ -154,8 +154,16 @@ public final class LocalRun {
             screen.stage("Each site checks that its denoiser has not memorised those images");
             await(read, areSitesReady);
         }
+        if (folder.local().baselines()) {
+            baselines.start(data, folder);
+            baselines.useCores(
+                    Runtime.getRuntime().availableProcessors() - data.sites().size());
+        }
         if (!hasReached(1)) {
-            screen.stage("The generator makes new masks from the shapes in the sites' masks");
+            screen.stage(
+                    run.generator().realMasks()
+                            ? "The generator reads the sites' masks"
+                            : "The generator makes new masks from the shapes in the sites' masks");
             await(read, () -> {
                 recorder.showMasks(screen);
                 return hasReached(1);
@@ -170,11 +178,6 @@ public final class LocalRun {
         // The class archive speeds up later starts, but is not worth its cost in a short run on few cores.
         if (run.steps() >= LONG_RUN_STEPS || Runtime.getRuntime().availableProcessors() > 2) {
             archiving.start();
-        }
-        if (folder.local().baselines()) {
-            baselines.start(data, folder);
-            baselines.useCores(
-                    Runtime.getRuntime().availableProcessors() - data.sites().size());
         }
     }
 

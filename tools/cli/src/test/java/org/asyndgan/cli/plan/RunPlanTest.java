@@ -8,6 +8,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +26,20 @@ class RunPlanTest {
     private static final double PIXELS = 64 * 64;
 
     /** At 64 x 64 pixels the generator takes 0.09 s per step with overhead, a discriminator 0.03 s, a U-Net nothing. */
-    private static final StepTimes TIMES = new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0, 0, 0);
+    private static final StepTimes TIMES = new StepTimes(0, 0.06 / PIXELS, 0.02 / 1.5 / PIXELS, 0, 0, 0);
 
-    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 0, 5, 1, 2, 0);
+    private static final Overheads ONLY_START = new Overheads(60, 0, 0, 0, 0, 0, 0);
+    private static final RunForecast.Images NO_IMAGES = new RunForecast.Images(0, 0, 0);
+
+    private static final RunForecast TWO_CORES = forecast(TIMES, 0, 5, 1, 2);
 
     /** As {@link #TIMES}, and at 64 x 64 pixels a denoiser of width 32 takes 0.08 s to answer and 0.24 s to train on 8 images. */
-    private static final RunForecast WITH_DRAFT = new RunForecast(
-            new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0, 0.01 / 1.4 / PIXELS, 0.03 / 1.4 / PIXELS),
-            3,
+    private static final RunForecast WITH_DRAFT = forecast(
+            new StepTimes(0, 0.06 / PIXELS, 0.02 / 1.5 / PIXELS, 0, 0.01 / 1.4 / PIXELS, 0.03 / 1.4 / PIXELS),
             3,
             5,
             1,
-            2,
-            0);
+            2);
 
     private static final RunSettings ASYNC = RunSettings.DEFAULT;
     private static final RunSettings SYNC = ASYNC.with("mode", "SYNC");
@@ -47,7 +49,7 @@ class RunPlanTest {
 
     @Test
     void choosesTheLargestPatchThatAllowsTheDefaultStepsAndKeepsTheGeometry() {
-        RunForecast freeDraft = new RunForecast(TIMES, 3, 3, 5, 1, 2, 0);
+        RunForecast freeDraft = forecast(TIMES, 3, 5, 1, 2);
         RunSettings large = ASYNC.with("image.size", 512);
 
         // 9200 refiner steps of 0.09 s take 14 minutes at 64 x 64 pixels, 31 at 96 x 96 and 55 at 128 x 128.
@@ -89,6 +91,46 @@ class RunPlanTest {
         assertThat(WITH_DRAFT.draftStep(run.with("mode", "SYNC"))).isCloseTo(3 * 2 * 0.24 + 2 * 0.08, within(1e-9));
         // A refiner step needs two passes of the draft network, and a sample twelve.
         assertThat(WITH_DRAFT.generator(run)).isCloseTo(360 + 800 * 0.48 + 3000 * 0.11 + 100 * 0.12, within(1e-6));
+    }
+
+    @Test
+    void countsTheWorkOutsideTheTrainingSteps() {
+        RunSettings run = ASYNC.with(Map.of("steps", 3800, "draft.steps", 800, "generator.samples", 100));
+        var overheads = new Overheads(60, 0.1 / PIXELS, 0.2 / PIXELS, 0.01, 0.001 / PIXELS, 100, 1000);
+        var images = new RunForecast.Images(400, 0, 100);
+        var forecast = new RunForecast(WITH_DRAFT.times(), overheads, 3, 3, 5, 1, 2, images);
+
+        double loading = 500 * 0.1;
+        double warmUpAndCheck = 1.5 * (100 * 0.03 + 1000 * 0.01);
+        double answers = 800 * (0.01 + 8 * 0.001) + 3000 * (0.01 + 0.001);
+        double masks = 100 * 0.2;
+        assertThat(forecast.seconds(run) - WITH_DRAFT.seconds(run))
+                .isCloseTo(loading + warmUpAndCheck + answers + masks, within(1e-6));
+    }
+
+    @Test
+    void countsTheValidationAndTheScoringOfLargePictures() {
+        RunSettings run = ASYNC.with(Map.of("image.size", 512, "image.patch", 64, "image.symmetry", "DIHEDRAL"));
+        var times = new StepTimes(0, 0, 0, 0.1 / (128 * 128), 0, 0);
+        var forecast = new RunForecast(times, ONLY_START, 3, 0, 1, 1, 2, new RunForecast.Images(0, 5, 10));
+
+        // A window takes 0.045 s. There are 20 validations on 2 tiles per image, and 7 x 7 windows in 4 flips per test
+        // image.
+        assertThat(forecast.uNet(run)).isCloseTo(1000 * 16 * 0.12 + (20 * 2 * 5 + 10 * 49 * 4) * 0.045, within(1e-6));
+    }
+
+    @Test
+    void saysAtTheStartWhetherTheBudgetCanBeKept() {
+        assertThat(time(plan(0.5), WITH_DRAFT)).isEqualTo("This run will take about 30 minutes on 2 cores");
+        assertThat(time(plan(0.02), WITH_DRAFT)).contains("cannot keep to --hours 0.02", "4 minutes", "--no-baselines");
+        assertThat(time(plan(100), WITH_DRAFT)).contains("will not use all of --hours 100");
+    }
+
+    @Test
+    void givesUpTheCombinedUNetsShortlyAfterTheBudget() {
+        assertThat(plan(1).deadline(Instant.EPOCH)).contains(Instant.EPOCH.plusSeconds(3960));
+        assertThat(new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN).deadline(Instant.EPOCH))
+                .isEmpty();
     }
 
     @Test
@@ -181,8 +223,7 @@ class RunPlanTest {
 
     @Test
     void shortensTheUNetsUntilTheGanHasMoreThanHalfOfTheTime() {
-        RunForecast slowUNets =
-                new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 3, 0, 5, 1, 2, 0);
+        RunForecast slowUNets = forecast(new StepTimes(0, 0.015 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 0, 5, 1, 2);
 
         // 3 turns x 1.2 x 0.02 s x 16 = 1.152 s per step, in 0.45 x 900 s.
         assertThat(plan(0.25)
@@ -203,8 +244,7 @@ class RunPlanTest {
 
     @Test
     void theCombinedUNetsDoNotLowerThePatchSize() {
-        RunForecast forecast =
-                new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS, 0, 0), 3, 0, 8, 4, 2, 0);
+        RunForecast forecast = forecast(new StepTimes(0, 0.0015 / PIXELS, 0, 0.006 / PIXELS, 0, 0), 0, 8, 4, 2);
 
         RunSettings run = plan(1).withSchedule(SYNC.with("image.size", 128), 128, forecast, any -> true);
 
@@ -224,27 +264,24 @@ class RunPlanTest {
 
     @Test
     void estimatesStepsByModeAndUNetsByAvailableCores() {
-        RunForecast withUNets =
-                new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 3, 0, 5, 1, 2, 0);
+        RunForecast withUNets = forecast(new StepTimes(0, 0.06 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 0, 5, 1, 2);
 
         assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
         assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
-        assertThat(new RunForecast(TIMES, 3, 0, 5, 1, 1, 0).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
+        assertThat(forecast(TIMES, 0, 5, 1, 1).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
         // Each U-Net takes 1.2 x 0.02 x 1000 x 16 = 384 s, so five leave 10 of the 2 x 965 processor seconds.
         assertThat(withUNets.stepsWithin(60 + 965, ASYNC)).isEqualTo(111);
-        assertThat(withUNets.describe(ASYNC))
-                .isEqualTo(
-                        "Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets of 1000 steps in about 25 minutes");
+        assertThat(RunForecast.time(withUNets.seconds(ASYNC))).isEqualTo("25 minutes");
     }
 
     @Test
     void waitsForAllUNetsThatNeedTheSyntheticImages() {
-        RunForecast forecast =
-                new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 3, 0, 8, 4, 2, 0);
+        RunForecast forecast = forecast(new StepTimes(0, 0.06 / PIXELS, 0, 0.02 / PIXELS, 0, 0), 0, 8, 4, 2);
 
         // After the GAN, two turns of 384 s. That leaves 3,000 s for steps of 0.09 s.
         assertThat(forecast.stepsWithin(60 + 768 + 3000, ASYNC)).isEqualTo(33_333);
-        assertThat(forecast.describe(ASYNC.with("steps", 33_333))).endsWith("64 minutes");
+        assertThat(RunForecast.time(forecast.seconds(ASYNC.with("steps", 33_333))))
+                .isEqualTo("64 minutes");
     }
 
     @Test
@@ -304,6 +341,14 @@ class RunPlanTest {
             }
         }
         return site.toString();
+    }
+
+    private static RunForecast forecast(StepTimes times, int denoisers, int uNets, int laterUNets, int cores) {
+        return new RunForecast(times, ONLY_START, 3, denoisers, uNets, laterUNets, cores, NO_IMAGES);
+    }
+
+    private static String time(RunPlan plan, RunForecast forecast) {
+        return plan.describeTime(plan.withSchedule(ASYNC, 64, forecast, any -> true), forecast);
     }
 
     private static DraftSettings draft(RunPlan plan, RunSettings requested, int size) {

@@ -263,7 +263,12 @@ public final class ExperimentCommand implements Runnable {
         int sites = settings.sites().size();
         int denoisers = denoisers(settings);
         StepTimes times = StepTimes.measure(denoisers > 0 ? run : run.withoutDraft());
-        RunForecast forecast = new RunForecast(times, sites, denoisers, 1, 1, 1, settings.realSamples());
+        var all = RunForecast.Images.of(settings.summary());
+        RunForecast forecast = RunForecast.ofOneCore(
+                times,
+                sites,
+                denoisers,
+                new RunForecast.Images(settings.realSamples() / run.image().views(), all.validation(), all.test()));
         return "Estimated time on one thread: about " + RunForecast.time(forecast.generator(run))
                 + " per generator with its data set, and " + RunForecast.time(forecast.uNet(run))
                 + " per U-Net, for each seed and fold";
