@@ -78,6 +78,11 @@ public record SampleOrigin(
                 + (denoisers == 1 ? "denoiser of 1 site" : "denoisers of " + denoisers + " sites") + ".";
     }
 
+    /** Returns the {@link #copyCheck} if it has raised an alarm, and otherwise nothing. */
+    public List<String> alarms() {
+        return sitesWithAlarm > 0 ? List.of(copyCheck()) : List.of();
+    }
+
     /** Describes the result of the sites' copy checks, for data cards and reports. */
     public String copyCheck() {
         int sites = sites();
@@ -90,7 +95,14 @@ public record SampleOrigin(
                 ? "The copy check ran at " + sitesWithoutAlarm + ofSites + " and raised no alarm."
                 : "The copy check raised an ALARM (" + ErrorCode.COPY_ALARM + ") at " + sitesWithAlarm + ofSites
                         + " and none at " + sitesWithoutAlarm
-                        + ": the synthetic images may contain copies of real ones.";
+                        + ": the synthetic images may contain copies of real ones." + afterAlarm();
         return result + (off == 0 ? "" : " At " + off + " it was off for all or part of the run.");
+    }
+
+    private String afterAlarm() {
+        long unresolved = withdrawals.stream().filter(Withdrawal::isCopyAlarm).count();
+        return unresolved < sitesWithAlarm
+                ? " A site whose operator has accepted the risk and resumed it still supplies masks and style (the look of its images) to the data set."
+                : " The data set has no masks or style of these sites, but the generator was trained with them.";
     }
 }

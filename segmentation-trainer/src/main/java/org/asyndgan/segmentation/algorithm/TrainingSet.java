@@ -80,9 +80,14 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 || (kind.isPerSite() && wanted.equals(kind.prefix + "sites"));
     }
 
-    /** The name in flags, files and tables, such as {@code real-all} or {@code asyndgan+real-cs}. */
+    /** The name in flags and files, such as {@code real-all} or {@code asyndgan+real-cs}. */
     public String name() {
         return kind.prefix + owner();
+    }
+
+    /** The name in reports, such as "all real images" or "site mercy, own images". */
+    public String label() {
+        return kind.isPerSite() ? "site " + owner() + ", " + kind.label : kind.label;
     }
 
     /** The name of the site whose U-Net this is; several are joined with a plus. */
@@ -111,31 +116,38 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     /** What a U-Net is trained on. */
     public enum Kind {
         /** The pooled real images of all sites. */
-        REAL_ALL("real-all"),
+        REAL_ALL("real-all", "all real images"),
         /** A site's own real images. */
-        OWN("real-"),
+        OWN("real-", "own images"),
         /** The real images of all sites, by federated averaging. */
-        FEDAVG("fedavg"),
+        FEDAVG("fedavg", "federated training"),
         /** The generator's drafts, without the refiner. */
-        DRAFT("draft"),
+        DRAFT("draft", "drafts"),
         /** The images of one GAN that was trained on the pooled real images. */
-        POOLED_GAN("syn-all"),
+        POOLED_GAN("syn-all", "pooled generator"),
         /** AsynDGAN's synthetic images only. */
-        ASYNDGAN("asyndgan"),
+        ASYNDGAN("asyndgan", "synthetic images"),
         /** A site's own images, after pre-training on AsynDGAN's. */
-        BOTH("asyndgan+real-"),
+        BOTH("asyndgan+real-", "both"),
         /** A site's own images, after pre-training on all real ones: what a perfect synthetic data set would give. */
-        CONTROL("real-all+real-");
+        CONTROL("real-all+real-", "control");
 
         private final String prefix;
+        private final String label;
 
-        Kind(String prefix) {
+        Kind(String prefix, String label) {
             this.prefix = prefix;
+            this.label = label;
         }
 
         /** The name of its training sets, without that of a site. */
         public String prefix() {
             return prefix;
+        }
+
+        /** What reports call its training sets. */
+        public String label() {
+            return label;
         }
 
         /** Whether each site has its own U-Net of this kind. */

@@ -1,13 +1,15 @@
 package org.asyndgan.segmentation.evaluation;
 
+import com.google.common.html.HtmlEscapers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Builds self-contained HTML pages and their elements. Titles and text are escaped. */
+/** Builds self-contained HTML pages and their elements. Titles and text are escaped; elements are HTML already. */
 public final class Html {
 
     private Html() {}
@@ -29,11 +31,27 @@ public final class Html {
     }
 
     public static String verdict(String text) {
-        return "<p class=\"verdict\">" + escaped(text) + "</p>";
+        return paragraph("verdict", text);
     }
 
     public static String note(String text) {
-        return "<p class=\"note\">" + escaped(text) + "</p>";
+        return paragraph("note", text);
+    }
+
+    static String paragraph(String style, String text) {
+        return "<p class=\"" + style + "\">" + escaped(text) + "</p>";
+    }
+
+    /** Builds a section that is folded until the reader opens it. */
+    public static String details(String title, String... elements) {
+        return "<details><summary>" + escaped(title) + "</summary>\n" + String.join("\n", elements) + "</details>";
+    }
+
+    /** Lists terms, each with its explanation. */
+    public static String terms(List<Map.Entry<String, String>> terms) {
+        return terms.stream()
+                .map(term -> "<dt>" + escaped(term.getKey()) + "</dt><dd>" + escaped(term.getValue()) + "</dd>")
+                .collect(Collectors.joining("\n", "<dl>", "</dl>"));
     }
 
     /** Lays out charts or tables side by side. */
@@ -41,19 +59,21 @@ public final class Html {
         return "<div class=\"charts\">" + String.join("\n", elements) + "</div>";
     }
 
+    /** Puts a caption above {@linkplain Picture pictures}. */
+    public static String figure(String caption, String pictures) {
+        return "<figure><figcaption>" + escaped(caption) + "</figcaption>" + pictures + "</figure>";
+    }
+
     /** Lays out rows of {@linkplain Picture pictures}, keyed by caption, in the map's order. */
     public static String pictures(Map<String, List<String>> rows) {
         StringBuilder table = new StringBuilder("<div class=\"card\"><table class=\"pictures\">");
         rows.forEach((caption, row) -> table.append(
-                "<tr><td>" + escaped(caption) + "</td><td>" + String.join("</td><td>", row) + "</td></tr>\n"));
+                "<tr><th>" + escaped(caption) + "</th><td>" + String.join("</td><td>", row) + "</td></tr>\n"));
         return table + "</table></div>";
     }
 
     /** Escapes text for use in an element or a quoted attribute. */
     public static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+        return HtmlEscapers.htmlEscaper().escape(text);
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -39,12 +40,18 @@ public final class LineChart {
         if (shown.isEmpty()) {
             return Html.note(title + ": no data.");
         }
+        return figure(title, () -> chart(title, xTitle, shown));
+    }
+
+    /** Renders any chart as an HTML element, or only its label if Java has no fonts. */
+    static String figure(String label, Supplier<XYChart> chart) {
         try {
             // The SVG contains text as outlines, which a screen reader cannot read.
-            return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(title) + "\">"
-                    + svg(chart(title, xTitle, shown)) + "</div>";
+            return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(label) + "\">" + svg(chart.get())
+                    + "</div>";
         } catch (LinkageError | InternalError | NullPointerException e) {
-            return Html.note(title + ": not rendered, because Java has no fonts. Install fontconfig and any font.");
+            return Html.note(
+                    label + ". The chart is not rendered, because Java has no fonts. Install fontconfig and any font.");
         }
     }
 

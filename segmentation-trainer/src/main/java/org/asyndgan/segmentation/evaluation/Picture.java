@@ -7,9 +7,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
 
 /** Embeds the PNG files that {@link Drawing} renders in HTML {@code img} elements, one per channel unless RGB. */
@@ -40,6 +42,39 @@ public final class Picture {
                 .toList();
     }
 
+    /** Embeds a PNG file at the page's width. */
+    public static String ofSheet(byte[] png, String altText) {
+        return "<div class=\"sheet\">" + element(png, altText) + "</div>";
+    }
+
+    /** Shows each real sample beside its synthetic one, each above its mask, below a legend. Requires at least one pair. */
+    public static String sideBySide(List<Pair> pairs, RunSettings run) {
+        return legend(ClassColours.of(run, pairs.get(0).synthetic.labels()), run)
+                + pairs.stream()
+                        .map(pair -> "<div class=\"pair\">" + figure(pair.real, "real", pair.source, run)
+                                + figure(pair.synthetic, "synthetic", "", run) + "</div>")
+                        .collect(Collectors.joining("\n", "<div class=\"pairs\">", "</div>"));
+    }
+
+    private static String figure(TrainingSample sample, String kind, String source, RunSettings run) {
+        return Html.figure(
+                kind + (source.isEmpty() ? "" : ", " + source),
+                of(sample.image(), run.isRgb(), kind) + of(sample.labels(), run));
+    }
+
+    /** Names the colours of the masks, and the channels if an image has several pictures. */
+    public static String legend(ClassColours classes, RunSettings run) {
+        String colours = classes.legend().stream()
+                .map(entry -> "<li><span style=\"background:" + entry.colour() + "\"></span>"
+                        + Html.escaped(entry.name()) + "</li>")
+                .collect(Collectors.joining("", "<ul class=\"legend\"><li>Masks:</li>", "</ul>"));
+        String channels = String.join(", ", Modality.names(run.image().modalities()));
+        return colours
+                + (Drawing.tiles(run.channels(), run.isRgb()) == 1
+                        ? ""
+                        : Html.note("Channels, from top to bottom: " + channels + "."));
+    }
+
     private static String elements(
             FloatTensor image, boolean isRgb, Function<FloatTensor, byte[]> png, String altText) {
         int tiles = Drawing.tiles(image.dim(0), isRgb);
@@ -52,4 +87,7 @@ public final class Picture {
         String data = Base64.getEncoder().encodeToString(png);
         return "<img alt=\"" + altText + "\" src=\"data:image/png;base64," + data + "\">";
     }
+
+    /** A real and a synthetic sample. {@code source} says where the real one comes from, and may be empty. */
+    public record Pair(TrainingSample real, String source, TrainingSample synthetic) {}
 }

@@ -3,11 +3,13 @@ package org.asyndgan.segmentation.evaluation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.algorithm.TestSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
@@ -29,6 +31,19 @@ public record ScoreTable(List<UNetScore> scores) {
             new ScoreColumn("HD95", 1, SegmentationScore::hd95),
             new ScoreColumn("object Dice", 3, SegmentationScore::objectDice),
             new ScoreColumn("AJI", 3, SegmentationScore::aggregatedJaccard));
+
+    private static final Map<String, String> TERMS = Map.of(
+            "Dice",
+                    "Twice the overlap of predicted and true mask, divided by the sum of their sizes, for each patient. 1 is perfect.",
+            "pooled Dice", "Dice over the pixels of all patients together, so that large structures count more.",
+            "sensitivity", "The fraction of a class’s pixels that the U-Net finds.",
+            "specificity", "The fraction of all other pixels that it rightly leaves out.",
+            "HD95",
+                    "The distance between predicted and true outline, without the worst 5 % (Hausdorff distance). It is in mm for volumes and in pixels for pictures; lower is better.",
+            "object Dice",
+                    "Dice for each connected object, such as a nucleus, so that merged and split objects lower it.",
+            "AJI",
+                    "The aggregated Jaccard index: the overlap of matching objects, divided by their union plus all false objects. 1 is perfect.");
 
     /** Returns the Dice of each class and region. */
     public TextTable byClass() {
@@ -93,16 +108,44 @@ public record ScoreTable(List<UNetScore> scores) {
                 rows);
     }
 
-    /** Renders the table, its legend and, if there are several classes, per-class Dice. Requires at least one score. */
-    public String html() {
+    /** Renders the table with its terms and, if there are several classes, per-class Dice. Requires at least one score. */
+    String html() {
         SegmentationScore first = scores.get(0).score();
-        String legend = "Every row is the same U-Net with the same settings, scored on the same " + first.patients()
-                + " held-out patients. asyndgan was trained on AsynDGAN’s images, real-SITE on one site’s real"
-                + " images, and real-all on those of all sites. Scores are computed on the original label files, per patient (per picture without patient ids), and averaged over patients and classes. HD95 is in mm for volumes and in pixels for pictures; lower is better.";
-        String byClass = byClass().html()
-                + ofForeground().map(TextTable::html).orElse("")
-                + Html.note("A dash marks a class that appears in no test image; it is excluded from the means.");
-        return table().html() + Html.note(legend) + (first.classes().size() > 1 ? byClass : "");
+        List<ScoreColumn> measured = MEASURES.stream()
+                .filter(column ->
+                        scores.stream().anyMatch(uNet -> !Double.isNaN(column.measure.applyAsDouble(uNet.score()))))
+                .toList();
+        String all = Html.note(
+                        "Every row is the same U-Net with the same settings, scored on the original label files of the same "
+                                + first.patients()
+                                + " test patients. Scores are averaged over patients and classes. With several seeds, ± gives their standard deviation.")
+                + labelled(measured).html()
+                + Html.terms(measured.stream()
+                        .map(column -> Map.entry(column.title, TERMS.get(column.title)))
+                        .toList());
+        if (first.classes().size() <= 1) {
+            return all;
+        }
+        List<ScoreColumn> classes = first.classes().keySet().stream()
+                .map(name -> new ScoreColumn(
+                        "Dice of " + ClassColours.displayName(name), 3, ScoreColumn.diceOf(name).measure))
+                .toList();
+        return all
+                + labelled(classes).html()
+                + Html.note(
+                        "Each column is one class, or a region that joins several classes; the mean above leaves regions out."
+                                + " A dash marks a class that appears in no test image; it is left out too.");
+    }
+
+    private TextTable labelled(List<ScoreColumn> columns) {
+        List<List<String>> rows = sets().map(set -> Stream.concat(
+                                Stream.of(set.label()), columns.stream().map(column -> column.cell(seedsOf(set))))
+                        .toList())
+                .toList();
+        return new TextTable(
+                Stream.concat(Stream.of("U-Net trained on"), columns.stream().map(ScoreColumn::title))
+                        .toList(),
+                rows);
     }
 
     /** Returns the table as CSV, with a mean column and a standard deviation column for each metric and each class's Dice. */

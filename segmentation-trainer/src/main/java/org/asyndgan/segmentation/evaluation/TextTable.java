@@ -36,17 +36,16 @@ public record TextTable(List<String> header, List<List<String>> rows) {
         return new TextTable(lines.get(0), lines.subList(1, lines.size()));
     }
 
-    /** Renders the table as HTML, with all text escaped. AsynDGAN's row is highlighted. */
+    /** Renders the table as HTML, with all text escaped. */
     public String html() {
         String body = rows.stream().map(row -> html("td", row)).collect(Collectors.joining("\n"));
         return "<div class=\"card\"><table><thead>" + html("th", header) + "</thead>\n" + body + "</table></div>";
     }
 
     private static String html(String tag, List<String> row) {
-        String start = row.get(0).equalsIgnoreCase("asyndgan") ? "<tr class=\"ours\">" : "<tr>";
         return row.stream()
                 .map(cell -> "<" + tag + ">" + Html.escaped(cell) + "</" + tag + ">")
-                .collect(Collectors.joining("", start, "</tr>"));
+                .collect(Collectors.joining("", "<tr>", "</tr>"));
     }
 
     /** Renders the table as Markdown, with columns padded so that they align in a terminal. */

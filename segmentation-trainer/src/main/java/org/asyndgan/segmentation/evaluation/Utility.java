@@ -29,6 +29,10 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     + " patients with foreground and 2 per class, and does not cover the variation between training runs."
                     + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
 
+    private static final String SITES_LEGEND =
+            "Each U-Net is scored on the site’s own test patients, and on those of the other sites if there are any."
+                    + " “Minus own images” is its gain over the U-Net that was trained on the site’s own images; a negative number is a loss.";
+
     private static final String BOTH_LEGEND =
             " “Both” is pre-trained on the synthetic images, and then trained like “own images”; it keeps seeing synthetic ones if the site lacks a class.";
     private static final String CONTROL_LEGEND =
@@ -64,6 +68,11 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                         .toList());
     }
 
+    /** Returns the Dice of a training set on all test patients. */
+    static Estimate diceOf(TrainingSet set, List<UNetScore> scores) {
+        return new TestPatients(scores, site -> true).dice(set).estimate();
+    }
+
     private static Site ofSite(String name, List<String> ownSites, List<UNetScore> scores) {
         Predicate<String> isOwn = ownSites::contains;
         return new Site(
@@ -87,6 +96,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         return new Utility(patients, overall, List.of());
     }
 
+    /** States the result in at most two sentences. */
     public String verdict() {
         return UtilityVerdict.of(this);
     }
@@ -116,25 +126,14 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                 List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus asyndgan"), rows);
     }
 
-    /** What the table of the sites calls a kind of training set. */
-    public static String rowName(Kind kind) {
-        return switch (kind) {
-            case OWN -> "own images";
-            case ASYNDGAN -> "synthetic";
-            case BOTH -> "both";
-            case CONTROL -> "control";
-            default -> kind.prefix();
-        };
-    }
-
     private TextTable siteTable() {
         List<List<String>> rows = new ArrayList<>();
         for (Site site : sites) {
-            rows.add(site.row(rowName(Kind.OWN), Choice::own, choice -> "-"));
-            rows.add(site.row(rowName(Kind.ASYNDGAN), Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
-            rows.add(site.row(rowName(Kind.BOTH), Choice::both, choice -> choice.bothMinusOwn.text(3)));
+            rows.add(site.row(Kind.OWN.label(), Choice::own, choice -> "-"));
+            rows.add(site.row(Kind.ASYNDGAN.label(), Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
+            rows.add(site.row(Kind.BOTH.label(), Choice::both, choice -> choice.bothMinusOwn.text(3)));
             if (site.hasControl()) {
-                rows.add(site.row(rowName(Kind.CONTROL), Choice::control, choice -> choice.controlMinusOwn.text(3)));
+                rows.add(site.row(Kind.CONTROL.label(), Choice::control, choice -> choice.controlMinusOwn.text(3)));
             }
         }
         return new TextTable(
@@ -148,21 +147,23 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                 rows);
     }
 
-    public String html() {
-        return tables().stream().map(TextTable::html).collect(Collectors.joining()) + Html.note(legend());
+    /** Renders the table of the sites with its legend. Requires at least one site. */
+    String sitesAsHtml() {
+        return Html.note(SITES_LEGEND) + siteTable().withoutEmptyColumns().html() + Html.note(legend());
     }
 
     /** Returns the tables and their legend as Markdown. */
     public String markdown() {
-        return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining()) + legend();
+        boolean hasFedAvg = overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG));
+        return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining())
+                + legend()
+                + (hasFedAvg ? FEDAVG_LEGEND : "");
     }
 
     private String legend() {
-        boolean hasFedAvg = overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG));
         return LEGEND
                 + (sites.isEmpty() ? "" : BOTH_LEGEND)
-                + (sites.stream().anyMatch(Site::hasControl) ? CONTROL_LEGEND : "")
-                + (hasFedAvg ? FEDAVG_LEGEND : "");
+                + (sites.stream().anyMatch(Site::hasControl) ? CONTROL_LEGEND : "");
     }
 
     /** Returns one line per estimate. */

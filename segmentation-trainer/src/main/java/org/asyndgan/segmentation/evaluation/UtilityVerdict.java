@@ -1,108 +1,126 @@
 package org.asyndgan.segmentation.evaluation;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.evaluation.Utility.Choice;
 import org.asyndgan.segmentation.evaluation.Utility.Overall;
 import org.asyndgan.segmentation.evaluation.Utility.Site;
 
-/** States a {@link Utility} in a few sentences. A difference is clear if its interval excludes 0. */
+/**
+ * States a {@link Utility} in one sentence about all test patients and, if sites were compared, one about them.
+ *
+ * <p>A difference is clear if its interval excludes 0. Only a clear difference is given a direction.
+ */
 final class UtilityVerdict {
 
-    private static final Map<String, String> ALTERNATIVES = Map.of(
-            TrainingSet.REAL_ALL.name(),
-            "All real images together give",
-            TrainingSet.DRAFT.name(),
-            "The drafts without the refiner give",
-            TrainingSet.FEDAVG.name(),
-            "A federated U-Net gives");
+    private static final List<TrainingSet> ALTERNATIVES = List.of(TrainingSet.REAL_ALL, TrainingSet.FEDAVG);
 
     private UtilityVerdict() {}
 
     static String of(Utility utility) {
-        Optional<Overall> ours = utility.overall().stream()
-                .filter(one -> one.isOf(TrainingSet.ASYNDGAN))
-                .findFirst();
-        if (ours.isEmpty()) {
-            return "The run has no score for AsynDGAN’s images.";
+        return find(utility, TrainingSet.ASYNDGAN)
+                .map(ours -> overall(ours.dice(), utility) + sites(utility.sites()))
+                .orElse("No U-Net has been trained on the synthetic images.");
+    }
+
+    private static Optional<Overall> find(Utility utility, TrainingSet set) {
+        return utility.overall().stream().filter(one -> one.isOf(set)).findFirst();
+    }
+
+    private static String overall(Estimate dice, Utility utility) {
+        List<String> others = new ArrayList<>();
+        for (TrainingSet set : ALTERNATIVES) {
+            find(utility, set)
+                    .ifPresent(
+                            other -> others.add(TextTable.decimal(other.dice().value(), 2) + " with " + set.label()
+                                    + relation(other.minusAsyndgan())));
         }
-        StringBuilder text = new StringBuilder("A U-Net trained on the synthetic images alone reaches Dice "
-                + ours.get().dice().text(2) + " on " + utility.patients() + " held-out "
-                + (utility.patients() == 1 ? "patient (or image" : "patients (or images") + " without a patient id).");
-        for (Overall other : utility.overall()) {
-            if (ALTERNATIVES.containsKey(other.name())) {
-                text.append(" " + ALTERNATIVES.get(other.name()) + " "
-                        + TextTable.decimal(other.dice().value(), 2) + relation(other.minusAsyndgan()) + ".");
-            }
-        }
-        return text
-                + onPatients("a site’s own patients", utility.sites(), Site::ownPatients)
-                + onPatients("the other sites’ patients", utility.sites(), Site::otherPatients);
+        return "A U-Net trained only on the synthetic images reaches Dice " + TextTable.decimal(dice.value(), 2)
+                + " on " + utility.patients() + " real test " + (utility.patients() == 1 ? "patient" : "patients")
+                + (dice.hasInterval()
+                        ? " (95 % interval " + TextTable.decimal(dice.low(), 2) + " to "
+                                + TextTable.decimal(dice.high(), 2) + ")"
+                        : " (too few for an interval)")
+                + (others.isEmpty() ? "" : ", against " + String.join(" and ", others)) + ".";
     }
 
     private static String relation(Estimate difference) {
-        if (difference.low() > 0) {
-            return ", clearly more";
-        }
-        return difference.high() < 0 ? ", clearly less" : "";
-    }
-
-    private static String onPatients(String whose, List<Site> sites, Function<Site, Choice> patients) {
-        List<Choice> choices = sites.stream()
-                .map(patients)
-                .filter(choice -> choice.syntheticMinusOwn().exists())
-                .toList();
-        if (choices.isEmpty()) {
+        if (!difference.hasInterval()) {
             return "";
         }
-        List<Estimate> replaced =
-                choices.stream().map(Choice::syntheticMinusOwn).toList();
-        if (replaced.stream().noneMatch(Estimate::hasInterval)) {
-            return " On " + whose + ", the test set is too small to tell whether its own images, the synthetic ones or"
-                    + " pre-training on the synthetic images is best.";
+        if (difference.low() > 0) {
+            return " (clearly more)";
         }
-        List<Estimate> pretrained = choices.stream()
-                .map(Choice::bothMinusOwn)
-                .filter(Estimate::exists)
-                .toList();
-        String text = " On " + whose + ", its own images "
-                + outcome(
-                        replaced,
-                        "beat the synthetic ones",
-                        "lose to the synthetic ones",
-                        "do not clearly differ from the synthetic ones");
-        if (pretrained.isEmpty()) {
-            return text + ".";
-        }
-        return text + "; pre-training on the synthetic images "
-                + outcome(pretrained, "hurts", "helps", "makes no clear difference") + ".";
+        return difference.high() < 0 ? " (clearly less)" : " (no clear difference)";
     }
 
-    /** Counts the sites by their difference. Only a clear difference is given a direction. */
-    private static String outcome(List<Estimate> differences, String negative, String positive, String unclear) {
-        Map<String, List<Estimate>> byOutcome = new LinkedHashMap<>();
-        for (Estimate one : differences) {
-            String outcome = one.hasInterval() ? unclear : "cannot be judged for lack of test patients";
-            byOutcome
-                    .computeIfAbsent(
-                            one.high() < 0 ? negative : one.low() > 0 ? positive : outcome, first -> new ArrayList<>())
-                    .add(one);
+    private static String sites(List<Site> sites) {
+        Differences own = Differences.of(sites, site -> site.ownPatients().syntheticMinusOwn());
+        Differences others = Differences.of(sites, site -> site.otherPatients().syntheticMinusOwn());
+        Differences pretrained =
+                Differences.of(sites, site -> site.ownPatients().bothMinusOwn());
+        List<String> comparisons = new ArrayList<>();
+        if (own.areJudged()) {
+            comparisons.add(own.text("better", "worse", "not clearly different") + " on its own patients");
         }
-        List<String> parts = new ArrayList<>();
-        byOutcome.forEach((outcome, sites) -> parts.add(outcome
-                + (differences.size() == 1 ? "" : " at " + sites.size() + " of " + differences.size() + " sites")
-                + (outcome.equals(negative) || outcome.equals(positive) ? amount(sites) : "")));
-        return String.join(" and ", parts);
+        if (others.areJudged()) {
+            comparisons.add(others.text("better", "worse", "not clearly different") + " on other sites’ patients");
+        }
+        if (comparisons.isEmpty()) {
+            return own.all.isEmpty() && others.all.isEmpty()
+                    ? ""
+                    : " There are too few test patients to tell whether a site gains from the synthetic images.";
+        }
+        String text =
+                " Compared with a site’s own images, the synthetic ones are " + String.join(", and ", comparisons);
+        if (!own.areJudged()) {
+            return text + "; its own test patients are too few to tell.";
+        }
+        return pretrained.areJudged()
+                ? text + "; pre-training on them " + pretrained.text("helps", "hurts", "makes no clear difference")
+                        + " on its own patients."
+                : text + ".";
     }
 
-    private static String amount(List<Estimate> differences) {
-        double mean =
-                differences.stream().mapToDouble(Estimate::value).average().orElseThrow();
-        return " (by " + TextTable.decimal(Math.abs(mean), 3) + (differences.size() > 1 ? " on average)" : ")");
+    /** One difference for each site that has measured it. */
+    private record Differences(List<Estimate> all) {
+
+        static Differences of(List<Site> sites, Function<Site, Estimate> difference) {
+            return new Differences(
+                    sites.stream().map(difference).filter(Estimate::exists).toList());
+        }
+
+        boolean areJudged() {
+            return all.stream().anyMatch(Estimate::hasInterval);
+        }
+
+        String text(String positive, String negative, String unclear) {
+            long gains = all.stream().filter(one -> one.low() > 0).count();
+            long losses = all.stream().filter(one -> one.high() < 0).count();
+            List<String> parts = new ArrayList<>();
+            if (gains > 0) {
+                parts.add("clearly " + positive + at(gains));
+            }
+            if (losses > 0) {
+                parts.add("clearly " + negative + at(losses));
+            }
+            return parts.isEmpty() ? unclear + at(judged()) : String.join(" and ", parts);
+        }
+
+        private long judged() {
+            return all.stream().filter(Estimate::hasInterval).count();
+        }
+
+        private String at(long count) {
+            if (all.size() == 1) {
+                return "";
+            }
+            return judged() == all.size()
+                    ? " at " + count + " of " + all.size() + " sites"
+                    : " at " + count + " of the " + judged() + " site" + (judged() == 1 ? "" : "s")
+                            + " with enough test patients";
+        }
     }
 }

@@ -247,8 +247,15 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     public void finish() {
         Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.examples());
         bySite.replaceAll((site, samples) -> LazyList.concat(List.of(real.training(site), samples)));
-        report.ifPresent(page ->
-                page.accept(new TrainerResult(state, run, start, properties.testFolders(), scores, synthetic, bySite)));
+        report.ifPresent(page -> page.accept(new TrainerResult(
+                state,
+                run,
+                start,
+                properties.testFolders(),
+                scores,
+                synthetic,
+                received.first().origin(),
+                bySite)));
     }
 
     @Override

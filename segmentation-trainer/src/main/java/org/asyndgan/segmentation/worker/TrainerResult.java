@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 
 /**
@@ -15,6 +16,7 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
  * @param start time at which the trainer started
  * @param scores one per U-Net, starting with the one trained on synthetic data only
  * @param synthetic the synthetic data set
+ * @param origin its provenance
  * @param real the training and test samples in the test folders, by site
  */
 public record TrainerResult(
@@ -24,4 +26,5 @@ public record TrainerResult(
         List<String> testFolders,
         List<UNetScore> scores,
         List<TrainingSample> synthetic,
+        SampleOrigin origin,
         Map<String, List<TrainingSample>> real) {}

@@ -26,20 +26,17 @@ class UtilityTest {
     @Test
     void reportsThatOwnImagesWinOnOwnPatientsAlthoughTheyLoseOnAll() {
         assertThat(utility.verdict())
-                .containsSubsequence(
-                        "Dice 0.70 (0.70 to 0.70) on 10 held-out patients",
-                        "federated U-Net gives 0.80, clearly more",
-                        "without the refiner give 0.60, clearly less",
-                        "own patients, its own images beat the synthetic ones at 2 of 2 sites (by 0.150 on average)",
-                        "helps at 1 of 2 sites (by 0.050",
-                        "hurts at 1 of 2 sites (by 0.020",
-                        "other sites’ patients, its own images lose to the synthetic ones at 2 of 2 sites (by 0.550");
+                .isEqualTo(
+                        "A U-Net trained only on the synthetic images reaches Dice 0.70 on 10 real test patients"
+                                + " (95 % interval 0.70 to 0.70), against 0.80 with federated training (clearly more)."
+                                + " Compared with a site’s own images, the synthetic ones are clearly worse at 2 of 2 sites on its own patients,"
+                                + " and clearly better at 2 of 2 sites on other sites’ patients;"
+                                + " pre-training on them clearly helps at 1 of 2 sites and clearly hurts at 1 of 2 sites on its own patients.");
     }
 
     @Test
     void explainsFedAvgOnlyIfItIsShown() {
-        assertThat(List.of(utility.markdown(), utility.html()))
-                .allMatch(text -> text.contains("fedavg divides the steps"));
+        assertThat(utility.markdown()).contains("fedavg divides the steps");
         assertThat(Utility.of(List.of(uNet(TrainingSet.ASYNDGAN, 1, 1))).markdown())
                 .doesNotContain("fedavg");
     }
@@ -51,7 +48,7 @@ class UtilityTest {
                 .hasSize(6)
                 .startsWith(
                         "mercy|own images|0.800|-|0.100|-",
-                        "mercy|synthetic|0.700|-0.100|0.700|0.600",
+                        "mercy|synthetic images|0.700|-0.100|0.700|0.600",
                         "mercy|both|0.850|0.050|0.600|0.500");
         assertThat(utility.csv())
                 .contains("\nst-mary,own,5,both - own,-0.0200,-0.0200,-0.0200\n", "\nst-mary,others,5,own,0.2000,");
@@ -74,7 +71,7 @@ class UtilityTest {
         var own = UNetScore.of(own("a"), 1, Map.of("a", patients(0.1, 0.9, 0.2, 0.9, 0.5)));
 
         assertThat(Utility.of(List.of(synthetic, own)).verdict())
-                .endsWith("its own images do not clearly differ from the synthetic ones.");
+                .endsWith("the synthetic ones are not clearly different on its own patients.");
     }
 
     @Test
@@ -84,8 +81,20 @@ class UtilityTest {
         var both = UNetScore.of(both("a"), 1, Map.of("a", patients(0.9)));
 
         assertThat(Utility.of(List.of(synthetic, own, both)).verdict())
-                .contains("too small")
-                .doesNotContain("helps", "beat");
+                .contains("1 real test patient (too few for an interval)", "too few test patients to tell")
+                .doesNotContain("helps", "worse");
+    }
+
+    @Test
+    void countsOnlySitesWithEnoughPatients() {
+        var synthetic = UNetScore.of(
+                TrainingSet.ASYNDGAN, 1, Map.of("a", patients(0.5), "b", patients(0.5, 0.5, 0.5, 0.5, 0.5)));
+        var real = Map.of("a", patients(0.1), "b", patients(0.7, 0.7, 0.7, 0.7, 0.7));
+
+        assertThat(Utility.of(List.of(synthetic, UNetScore.of(own("a"), 1, real), UNetScore.of(own("b"), 1, real)))
+                        .verdict())
+                .contains("clearly worse at 1 of the 1 site with enough test patients on its own patients")
+                .doesNotContain("better");
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.run.RealReferences;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.WarningCode;
@@ -29,8 +30,8 @@ import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
-import org.asyndgan.segmentation.evaluation.Utility;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +45,10 @@ import picocli.CommandLine.Option;
         },
         footer = "  ./asyndgan evaluate --synthetic synthetic --data /data/mercy --out evaluation")
 public final class EvaluateCommand implements Runnable {
+
+    private static final String SPLIT =
+            "The test patients must be those held out during the run, which this command cannot check."
+                    + " Patients who trained the generator favour the synthetic images.";
 
     @Option(
             names = "--synthetic",
@@ -92,41 +97,41 @@ public final class EvaluateCommand implements Runnable {
             cache.requireSettings(described);
 
             List<UNetScore> scores;
+            String pictures;
             Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
             try {
                 var real =
                         SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
                 scores = train(new Comparison(settings, set -> cache, real), settings, samples, screen);
+                pictures = RealReferences.of(real.trainingBySite(), settings.run())
+                        .picturesBeside(samples, settings.run());
             } finally {
                 FolderTree.discard(images);
             }
             RunReport report = RunReport.of(
-                    settings.run(),
-                    Map.of("data", data.toString(), "synthetic", identity),
-                    start,
-                    scores,
-                    Optional.empty());
+                            settings.run(),
+                            Map.of("data", data.toString(), "synthetic", identity),
+                            start,
+                            scores,
+                            Optional.empty())
+                    .withAlarms(alarms(settings.run().segmentation().steps()));
             RunFolder folder = new RunFolder(out);
-            report.writeTo(folder, "");
+            report.writeTo(folder, pictures + Html.note(SPLIT), "");
             screen.stage("Done: " + folder.report());
             report.utility().markdown().lines().forEach(screen::note);
             screen.note(report.verdict());
-            caveats(settings.run().segmentation().steps()).forEach(screen::note);
+            screen.note(SPLIT);
         }
     }
 
-    static List<String> caveats(long uNetSteps) {
-        String split = "The test patients must be those held out during the run, which this command cannot check."
-                + " Patients who trained the generator favour the synthetic images.";
+    static List<String> alarms(long uNetSteps) {
         long defaultSteps = RunSettings.DEFAULT.segmentation().steps();
         if (uNetSteps >= defaultSteps) {
-            return List.of(split);
+            return List.of();
         }
-        return List.of(
-                split,
-                "The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
-                        + " steps, so the scores may be far from their final values, and pre-training may help only because it adds steps. Repeat with --segmentation-steps "
-                        + defaultSteps + " and another --out.");
+        return List.of("The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
+                + " steps, so the scores may be far from their final values, and pre-training may help only because it adds steps. Repeat with --segmentation-steps "
+                + defaultSteps + " and another --out.");
     }
 
     private ExperimentSettings settings(SyntheticFolder dataset, Screen screen) {
@@ -157,8 +162,8 @@ public final class EvaluateCommand implements Runnable {
         List<UNetScore> scores = new ArrayList<>();
         for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH)) {
             for (TrainingSet set : TrainingSet.of(kind, settings.sites())) {
-                screen.stage("Training the U-Net “" + Utility.rowName(kind) + "”"
-                        + (kind.isPerSite() ? " of " + set.owner() : ""));
+                screen.stage(
+                        "Training the U-Net “" + kind.label() + "”" + (kind.isPerSite() ? " of " + set.owner() : ""));
                 scores.add(comparison.score(
                         set,
                         set.synthetic().isPresent() ? samples : List.of(),

@@ -46,8 +46,14 @@ class EvaluateCommandTest {
                 .containsExactly("asyndgan 3", "real-mercy 5", "asyndgan+real-mercy 8");
         assertThat(root.resolve("out/report.html"))
                 .content()
-                .contains("Dice on own patients")
-                .doesNotContain("other sites");
+                .containsSubsequence(
+                        "class=\"alarm\">The U-Nets took only 1 ",
+                        "too few test patients",
+                        "alt=\"real\"",
+                        "alt=\"synthetic\"",
+                        "held out during the run",
+                        "Dice on own patients")
+                .doesNotContain("Dice on other sites", "helps");
         assertThat(root.resolve("out/results/image-cache")).doesNotExist();
         assertThat(Files.getPosixFilePermissions(root.resolve("out/report.html")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -57,9 +63,11 @@ class EvaluateCommandTest {
 
     @Test
     void warnsOfUndertrainingOnlyBelowTheDefaultSteps() {
-        assertThat(String.join(" ", EvaluateCommand.caveats(200)))
-                .contains("held out during the run", "only 200", "--segmentation-steps 1000");
-        assertThat(EvaluateCommand.caveats(1000)).singleElement().asString().contains("held out during the run");
+        assertThat(EvaluateCommand.alarms(200))
+                .singleElement()
+                .asString()
+                .contains("only 200", "--segmentation-steps 1000");
+        assertThat(EvaluateCommand.alarms(1000)).isEmpty();
     }
 
     @Test

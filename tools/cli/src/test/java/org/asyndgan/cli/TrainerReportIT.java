@@ -43,8 +43,8 @@ class TrainerReportIT {
             assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(1);
             assertThat(scores.get(1).get("samples").asInt()).isEqualTo(5);
             assertThat(Files.readString(state.resolve("report.html")))
-                    .contains("asyndgan+real-mercy", "pre-training on the synthetic images", ">synthetic<")
-                    .doesNotContain("Kafka traffic", "{{");
+                    .contains("site mercy, both", "too few test patients", ">synthetic<")
+                    .doesNotContain("What each site contributed", "{{");
             assertThat(state.resolve("asyndgan+real-mercy.safetensors")).exists();
             Files.delete(state.resolve("report.html"));
 

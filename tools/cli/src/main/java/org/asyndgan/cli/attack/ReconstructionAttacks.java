@@ -20,6 +20,7 @@ import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.Picture;
 
@@ -152,6 +153,6 @@ final class ReconstructionAttacks {
                             .map(image -> Picture.of(image, site.run().isRgb(), "reconstruction"))
                             .toList());
         }
-        return Html.pictures(rows);
+        return Picture.legend(ClassColours.of(site.run(), real.get(0).labels()), site.run()) + Html.pictures(rows);
     }
 }

@@ -33,7 +33,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
 record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScore> scores, String appendix) {
 
     static final String SHARES =
-            "The actual share is the site's part of the summed weight of all gradients; it is lower"
+            "The planned share is the weight that the run gave a site. The actual share is the site's part of the summed weight of all gradients; it is lower"
                     + " than planned if the site was away. Async mode clips gradients that are larger than the other sites', which"
                     + " lowers that site's share as well. The data set has no masks or style of a site that had"
                     + " withdrawn, had an unresolved copy alarm, or was suspended or revoked when it was published, or that"

@@ -1,7 +1,7 @@
 package org.asyndgan.cli.report;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -47,20 +47,19 @@ public record ImageArtifacts(double grid, double realGrid, double variety) {
         return GridPattern.of(samples.stream().map(TrainingSample::image).toList());
     }
 
-    /** Describes each defect and its remedy, with a trailing space; empty if there are no defects. */
-    String text() {
-        return (grid - realGrid < VISIBLE_GRID
-                        ? ""
-                        : "The images have checkerboard artefacts: " + TextTable.percent(grid)
-                                + " of their fine detail repeats every few pixels, compared with "
-                                + TextTable.percent(realGrid)
-                                + " in real images. Use the default generator.kind, REFINER. ")
-                + (variety < COLLAPSED
-                        ? String.format(
-                                Locale.ROOT,
-                                "The images are nearly identical (mode collapse): their diversity is %.2f times that"
-                                        + " of real images. Use a lower learningRate in the run file. ",
-                                variety)
-                        : "");
+    /** Describes each defect and its remedy. */
+    List<String> alarms() {
+        List<String> alarms = new ArrayList<>();
+        if (grid - realGrid >= VISIBLE_GRID) {
+            alarms.add("The images have checkerboard artefacts: " + TextTable.percent(grid)
+                    + " of their fine detail repeats every few pixels, compared with " + TextTable.percent(realGrid)
+                    + " in real images. Use the default generator.kind, REFINER.");
+        }
+        if (variety < COLLAPSED) {
+            alarms.add("The images are nearly identical (mode collapse): their diversity is "
+                    + TextTable.decimal(variety, 2)
+                    + " times that of real images. Use a lower learningRate in the run file.");
+        }
+        return alarms;
     }
 }

@@ -1,7 +1,6 @@
 package org.asyndgan.cli.report;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.plan.RunForecast;
@@ -11,57 +10,65 @@ import org.asyndgan.cli.report.RunReport.SiteTraffic;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.LineChart;
 import org.asyndgan.segmentation.evaluation.LineChart.Curve;
-import org.asyndgan.segmentation.evaluation.ScoreTable;
+import org.asyndgan.segmentation.evaluation.ResultPage;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
-/** Renders the report as a self-contained HTML page. */
+/** Renders the report as a {@link ResultPage}, with the details of the run. */
 final class ReportPage {
 
-    private static final List<String> TRAFFIC = List.of(
-            "site", "real images, never sent", "batches in", "gradients out", "bytes in", "bytes out", "privacy");
+    private static final List<String> TRAFFIC =
+            List.of("site", "real images", "batches", "gradients", "received", "sent", "differential privacy");
+
+    private static final List<Map.Entry<String, String>> TRAFFIC_TERMS = List.of(
+            Map.entry("real images", "The site’s training images. They were never sent."),
+            Map.entry("batches", "Groups of synthetic images that the site received and answered."),
+            Map.entry("gradients", "The answers that the generator learnt from. Each says how to change the images."),
+            Map.entry("received, sent", "The size of the batches, and that of the site’s masks and answers."),
+            Map.entry(
+                    "differential privacy",
+                    "Noise that bounds what the answers can reveal about one patient’s images; a lower ε is stricter."
+                            + " Where it is not used, there is no such bound."));
+
+    private static final String STAGES =
+            " A denoiser is a network that a site trains on its real images and keeps. A draft is a coarse image that is made from a mask, and the refiner adds its detail.";
+
+    private static final String LOSSES =
+            "A loss is the error that a network tries to reduce. The generator’s loss is high if"
+                    + " a site’s discriminator, the network that tells real from synthetic images, recognises the synthetic"
+                    + " ones. The two compete, so this loss need not fall.";
 
     private ReportPage() {}
 
-    static String html(RunReport report, String pictures, SyntheticFolder synthetic) {
-        List<String> page = new ArrayList<>();
-        page.add(Html.verdict(report.verdict()));
-        page.add(report.utility().html());
-        page.add(Html.heading("Segmentation scores on all test patients"));
-        page.add(new ScoreTable(report.scores()).html());
-        page.add(pictures);
+    static String html(RunReport report, String pictures, String previews, SyntheticFolder synthetic) {
+        List<String> details = new ArrayList<>();
         report.training().ifPresent(gan -> {
-            page.add(Html.heading("Losses"));
-            page.add(Html.note(gan.method()));
-            page.add(charts(gan));
-            page.add(Html.heading("Shares of the sites"));
-            List<SiteTraffic> known = report.sites().stream()
-                    .filter(site -> site.share().isPresent())
-                    .toList();
-            page.add(DataCard.shares(
-                            known.stream().map(SiteTraffic::name).toList(),
-                            known.stream()
-                                    .map(site -> site.share().orElseThrow())
-                                    .toList())
-                    .html());
-            page.add(Html.note(DataCard.SHARES));
-            page.add(Html.heading("Kafka traffic"));
-            page.add(new TextTable(
-                            TRAFFIC,
-                            report.sites().stream().map(ReportPage::row).toList())
-                    .html());
+            details.add(Html.details(
+                    "How the generator was trained",
+                    Html.note(gan.method() + (gan.draftLoss().isEmpty() ? "" : STAGES)),
+                    previews,
+                    Html.note(LOSSES),
+                    charts(gan)));
+            details.add(Html.details("What each site contributed and sent", shares(report), traffic(report)));
         });
         if (synthetic.exists()) {
-            page.add(Html.heading("The synthetic data set"));
-            page.add(Html.note("Images, masks and a data card are in " + synthetic.path() + ". To train nnU-Net:"));
-            page.add("<p><code>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</code></p>");
+            details.add(Html.details(
+                    "How to use the synthetic data set",
+                    Html.note("Its images, its masks and a data card that describes them are in " + synthetic.path()
+                            + ". This command trains nnU-Net on it:"),
+                    "<pre>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</pre>"));
         }
         List<List<String>> settings = new ArrayList<>();
+        settings.add(List.of("total time", RunForecast.time(report.wallSeconds())));
         report.provenance().forEach((name, value) -> settings.add(List.of(name, value.toString())));
-        page.add(Html.heading("Reproducibility"));
-        page.add("<details><summary>Machine, versions and settings; total time: "
-                + RunForecast.time(report.wallSeconds()) + "</summary>"
-                + new TextTable(List.of("name", "value"), settings).html() + "</details>");
-        return Html.page("AsynDGAN run " + report.run(), page);
+        details.add(Html.details(
+                "Machine, versions and settings", new TextTable(List.of("name", "value"), settings).html()));
+        String copyCheck = report.training()
+                .map(gan -> Html.note("In the copy check, a site looks for its real images among the synthetic ones"
+                        + " that it receives during training. " + gan.copyCheck()))
+                .orElse("");
+        return new ResultPage(
+                        "AsynDGAN run " + report.run(), report.alarms(), report.scores(), pictures + copyCheck, details)
+                .html();
     }
 
     private static String charts(GanSummary gan) {
@@ -69,13 +76,13 @@ final class ReportPage {
         if (!gan.draftLoss().isEmpty()) {
             charts.add(chart("draft network’s loss", Map.of("draft", gan.draftLoss())));
         }
-        Collections.addAll(
-                charts,
-                chart("generator’s loss at each site", gan.adversarialLoss()),
-                gan.discriminatorLoss().values().stream().allMatch(Map::isEmpty)
-                        ? Html.note("The discriminators’ losses depend on real images and stay at the sites, unless"
-                                + " asyndgan.site.send-real-scores is true.")
-                        : chart("discriminator’s loss at each site", gan.discriminatorLoss()));
+        charts.add(chart("generator’s loss at each site", gan.adversarialLoss()));
+        if (gan.discriminatorLoss().values().stream().allMatch(Map::isEmpty)) {
+            return Html.grid(charts)
+                    + Html.note("The discriminators’ losses depend on real images and stay at the sites, unless"
+                            + " asyndgan.site.send-real-scores is true.");
+        }
+        charts.add(chart("discriminator’s loss at each site", gan.discriminatorLoss()));
         return Html.grid(charts);
     }
 
@@ -88,14 +95,26 @@ final class ReportPage {
         return LineChart.figure(title, "generator step", lines);
     }
 
-    private static List<String> row(SiteTraffic site) {
-        return List.of(
-                site.name(),
-                Long.toString(site.images()),
-                Long.toString(site.batches()),
-                Long.toString(site.gradients()),
-                RunMemory.size(site.bytesIn()),
-                RunMemory.size(site.bytesOut()),
-                site.privacy().isEmpty() ? "none" : site.privacy());
+    private static String shares(RunReport report) {
+        List<SiteTraffic> known =
+                report.sites().stream().filter(site -> site.share().isPresent()).toList();
+        TextTable table = DataCard.shares(
+                known.stream().map(SiteTraffic::name).toList(),
+                known.stream().map(site -> site.share().orElseThrow()).toList());
+        return table.html() + Html.note(DataCard.SHARES);
+    }
+
+    private static String traffic(RunReport report) {
+        List<List<String>> rows = report.sites().stream()
+                .map(site -> List.of(
+                        site.name(),
+                        Long.toString(site.images()),
+                        Long.toString(site.batches()),
+                        Long.toString(site.gradients()),
+                        RunMemory.size(site.bytesIn()),
+                        RunMemory.size(site.bytesOut()),
+                        site.privacy().isEmpty() ? "not used" : site.privacy()))
+                .toList();
+        return new TextTable(TRAFFIC, rows).html() + Html.terms(TRAFFIC_TERMS);
     }
 }

@@ -31,6 +31,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
  * @param provenance start time, machine, versions and settings, by name
  * @param flaws image artefacts; empty if there are too few images to measure them
  * @param training the GAN summary; empty in the report of a segmentation trainer
+ * @param alarms what the user must read before using the data set, most serious first
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunReport(
@@ -41,7 +42,8 @@ public record RunReport(
         double wallSeconds,
         Map<String, Object> provenance,
         Optional<ImageArtifacts> flaws,
-        Optional<GanSummary> training) {
+        Optional<GanSummary> training,
+        List<String> alarms) {
 
     private static final ObjectMapper JSON =
             new ObjectMapper().registerModule(new Jdk8Module()).addMixIn(UNetScore.class, WithoutPatients.class);
@@ -68,11 +70,27 @@ public record RunReport(
         provenance.putAll(extra);
         provenance.putAll(run.values());
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
-        return new RunReport(run.name(), run.seed(), List.of(), scores, seconds, provenance, flaws, Optional.empty());
+        return new RunReport(
+                run.name(),
+                run.seed(),
+                List.of(),
+                scores,
+                seconds,
+                provenance,
+                flaws,
+                Optional.empty(),
+                flaws.map(ImageArtifacts::alarms).orElse(List.of()));
     }
 
     public RunReport with(List<SiteTraffic> traffic, GanSummary gan) {
-        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
+        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan), alarms)
+                .withAlarms(gan.warnings());
+    }
+
+    /** Returns a report in which these alarms precede the others. */
+    public RunReport withAlarms(List<String> first) {
+        List<String> all = Stream.concat(first.stream(), alarms.stream()).toList();
+        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, flaws, training, all);
     }
 
     @JsonProperty
@@ -80,32 +98,22 @@ public record RunReport(
         return Utility.of(scores);
     }
 
-    /** Summarises the result: Dice, image artefacts, the copy check and warnings. */
+    /** Returns the alarms, followed by the verdict on the scores. */
     public String verdict() {
-        return (utility().verdict() + " "
-                        + flaws.map(ImageArtifacts::text).orElse("")
-                        + training.map(GanSummary::text).orElse(""))
-                .strip();
-    }
-
-    /** The image artefacts and the warnings about the new masks, which the user must read before using the data set. */
-    public List<String> alarms() {
-        return Stream.concat(
-                        flaws.map(ImageArtifacts::text).filter(text -> !text.isEmpty()).stream(),
-                        training.stream().flatMap(gan -> gan.warnings().stream()))
-                .toList();
+        return (String.join(" ", alarms) + " " + utility().verdict()).strip();
     }
 
     /**
      * Writes {@code report.json} and {@code utility.csv}, then {@code report.html}.
      *
-     * @param pictures sections of the page, as HTML
+     * @param pictures real beside synthetic images, as HTML
+     * @param previews images from the training, as HTML; may be empty
      * @throws CodedException ADG-703 if a file cannot be written
      */
-    public void writeTo(RunFolder folder, String pictures) {
+    public void writeTo(RunFolder folder, String pictures, String previews) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());
         folder.write("utility.csv", utility().csv());
-        folder.write("report.html", ReportPage.html(this, pictures, SyntheticFolder.of(folder.path())));
+        folder.write("report.html", ReportPage.html(this, pictures, previews, SyntheticFolder.of(folder.path())));
     }
 
     @JsonIgnoreProperties("patients")
@@ -150,10 +158,5 @@ public record RunReport(
             String method,
             Map<Long, Double> draftLoss,
             Map<String, Map<Long, Double>> adversarialLoss,
-            Map<String, Map<Long, Double>> discriminatorLoss) {
-
-        private String text() {
-            return copyCheck + " " + String.join(" ", warnings);
-        }
-    }
+            Map<String, Map<Long, Double>> discriminatorLoss) {}
 }

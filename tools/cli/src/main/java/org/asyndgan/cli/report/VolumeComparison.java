@@ -2,10 +2,8 @@ package org.asyndgan.cli.report;
 
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,18 +81,20 @@ public record VolumeComparison(RunSettings run, List<List<TrainingSample>> synth
         return channels;
     }
 
-    /** Renders a page section with the first synthetic and the first real volume, cut through their labels. */
+    /** Renders the first real and the first synthetic volume, cut through their labels. */
     public String html() {
-        List<TrainingSample> cuts = Stream.of(synthetic.get(0), real.get(0))
-                .flatMap(volume -> planes(volume).stream())
+        List<TrainingSample> ofReal = planes(real.get(0));
+        List<TrainingSample> ofSynthetic = planes(synthetic.get(0));
+        List<Picture.Pair> pairs = IntStream.range(0, ofReal.size())
+                .mapToObj(i ->
+                        new Picture.Pair(ofReal.get(i), i == 0 ? "one slice" : "across slices", ofSynthetic.get(i)))
                 .toList();
-        Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("volume", List.of("synthetic", "", "", "real", "", ""));
-        rows.put("mask", Picture.masksOf(cuts, run));
-        rows.put("image", Picture.imagesOf(cuts, run.isRgb(), "plane"));
-        return Html.heading("A synthetic and a real volume in three planes")
-                + Html.pictures(rows)
-                + Html.note(describe());
+        return Html.details(
+                "A real and a synthetic volume in three planes",
+                Html.note(
+                        "Cuts across the slices show whether neighbouring slices fit together. Their correlation is 1 if they are alike. "
+                                + describe()),
+                Picture.sideBySide(pairs, run));
     }
 
     /** The slice with the most labels, and the two cuts across the slices through their centre, at the same scale. */

@@ -1,7 +1,7 @@
 package org.asyndgan.cli.run;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,10 +21,11 @@ import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.Picture;
 
 /** The real samples, by site, that a report compares the synthetic ones with. */
-record RealReferences(Map<String, List<TrainingSample>> bySite) {
+public record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private static final int SYMMETRIES = 8;
     private static final int PICTURES = 8;
+    private static final int CANDIDATES = 4;
     private static final long MAX_BYTES = 512 << 20;
 
     /** Takes the images whose masks the sites of a local run have shared, or of large sites an evenly spaced part. */
@@ -46,7 +47,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
     }
 
     /** Takes these samples, or of large sites an evenly spaced part. */
-    static RealReferences of(Map<String, List<TrainingSample>> all, RunSettings run) {
+    public static RealReferences of(Map<String, List<TrainingSample>> all, RunSettings run) {
         long bytes = LazyList.concat(all.values()).size() * CaseMemory.bytesPerSample(run.dataset());
         Map<String, List<TrainingSample>> samples = new TreeMap<>(all);
         samples.replaceAll((site, own) -> EvenlySpaced.of(own, countWithin(own.size(), bytes)));
@@ -61,22 +62,17 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return LazyList.concat(bySite.values());
     }
 
-    /** Renders a page section with synthetic samples, each above the most similar real image. */
-    String picturesBeside(List<TrainingSample> synthetic, RunSettings run) {
-        boolean isRgb = run.isRgb();
-        List<TrainingSample> shown = examplesOf(synthetic);
-        List<Partner> real =
-                shown.stream().map(sample -> nearest(sample.image())).toList();
-        Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("mask", Picture.masksOf(shown, run));
-        rows.put("synthetic", Picture.imagesOf(shown, isRgb, "synthetic"));
-        rows.put(
-                "real",
-                real.stream().map(one -> Picture.of(one.image(), isRgb, "real")).toList());
-        rows.put("site", real.stream().map(one -> Html.escaped(one.site())).toList());
-        return Html.heading("Synthetic images, and the most similar real ones")
-                + Html.pictures(rows)
-                + Html.note("This page shows real images and masks. Do not publish it with the data set.");
+    /** Renders synthetic samples, each beside the most similar real one. */
+    public String picturesBeside(List<TrainingSample> synthetic, RunSettings run) {
+        List<Picture.Pair> pairs = new ArrayList<>();
+        for (TrainingSample example : examplesOf(synthetic)) {
+            Partner real = nearest(example.image());
+            pairs.add(new Picture.Pair(real.sample(), real.site(), example));
+        }
+        return Html.note(
+                        "Each synthetic image is shown beside the most similar real one, which is turned to match it."
+                                + " They should be of the same kind, but not the same image. Below each image is its mask, which marks the classes to segment.")
+                + Picture.sideBySide(pairs, run);
     }
 
     /** Picks at least one example per site, relying on the synthetic samples being ordered by site. */
@@ -88,11 +84,12 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
             int count = Math.min(ofSite.size(), Math.max(1, PICTURES / bySite.size()));
             for (int i = 0; i < count; i++) {
                 int from = (int) (scale * (before + (i + 0.5) / count * ofSite.size()));
-                // Most slices of a volume have an empty mask.
+                // Most slices of a volume have an empty mask, and the first with a label show only its tip.
                 examples.add(synthetic.subList(from, (int) Math.max(from, scale * (before + ofSite.size()))).stream()
                         .filter(one ->
                                 one.labels().histogram()[0] < one.labels().size())
-                        .findFirst()
+                        .limit(CANDIDATES)
+                        .min(Comparator.comparingInt(one -> one.labels().histogram()[0]))
                         .orElse(synthetic.get(from)));
             }
             before += ofSite.size();
@@ -112,7 +109,9 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
                     double distance =
                             turned.get(number).plus(-1, sample.image()).norm();
                     if (best == null || distance < best.distance) {
-                        best = new Partner(site, new Dihedral(number).of(sample.image()), distance);
+                        Dihedral turn = new Dihedral(number);
+                        best = new Partner(
+                                site, new TrainingSample(turn.of(sample.image()), turn.of(sample.labels())), distance);
                     }
                 }
             }
@@ -120,5 +119,5 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return best;
     }
 
-    record Partner(String site, FloatTensor image, double distance) {}
+    record Partner(String site, TrainingSample sample, double distance) {}
 }

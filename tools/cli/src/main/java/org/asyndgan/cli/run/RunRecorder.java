@@ -18,7 +18,6 @@ import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.RunReport.GanSummary;
 import org.asyndgan.cli.report.RunReport.SiteTraffic;
 import org.asyndgan.cli.report.VolumeComparison;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -40,6 +39,7 @@ import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Html;
@@ -138,11 +138,9 @@ final class RunRecorder {
                 curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(
                         run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
-                .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
-        String names = String.join(", ", Modality.names(run.image().modalities()));
-        String legend = run.isRgb() || run.channels() == 1 ? "" : Html.note("Channels, top to bottom: " + names + ".");
-        report.writeTo(
-                folder, real.picturesBeside(synthetic, run) + volumes(samples, sites) + legend + previewPictures());
+                .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
+                .withAlarms(samples.first().origin().alarms());
+        report.writeTo(folder, real.picturesBeside(synthetic, run) + volumes(samples, sites), previewPictures());
         return report;
     }
 
@@ -191,15 +189,20 @@ final class RunRecorder {
     }
 
     private String previewPictures() {
+        if (shown.isEmpty()) {
+            return "";
+        }
         Map<String, List<String>> rows = new LinkedHashMap<>();
         shown.forEach((probe, previews) -> {
             Preview first = previews.firstEntry().getValue();
-            List<String> row = new ArrayList<>(List.of(Picture.of(first.labels(), run) + "mask"));
+            List<String> row = new ArrayList<>(List.of(Html.figure("mask", Picture.of(first.labels(), run))));
             previews.values()
-                    .forEach(one -> row.add(Picture.of(one.image(), run.isRgb(), "preview") + "step "
-                            + one.generatedBy().step()));
+                    .forEach(one -> row.add(Html.figure(
+                            "step " + one.generatedBy().step(), Picture.of(one.image(), run.isRgb(), "preview"))));
             rows.putIfAbsent(first.site().slug(), row);
         });
-        return Html.heading("Previews of fixed masks during training") + Html.pictures(rows);
+        return Html.note("These are the generator’s images for one real mask of each site, as the training went on.")
+                + Picture.legend(ClassColours.of(run), run)
+                + Html.pictures(rows);
     }
 }

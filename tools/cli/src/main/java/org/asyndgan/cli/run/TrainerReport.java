@@ -22,8 +22,9 @@ public final class TrainerReport {
         RunFolder folder = new RunFolder(result.state());
         Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
         RunReport report = RunReport.of(
-                result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
-        report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()));
+                        result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws)
+                .withAlarms(result.origin().alarms());
+        report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()), "");
         LOG.info("{}", report.verdict());
         LOG.info("Report: {}", folder.report());
     }

@@ -56,22 +56,18 @@ final class Reports {
                 Map.of(1L, 0.4),
                 Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
                 Map.of("mercy", Map.of()));
+        var site = new RunReport.SiteTraffic(
+                "mercy", 40, 401, 400, 3_355_443, 25_690_112, "", Optional.of(new SiteShare(0.5, 0.25, 0.25, 0.5)));
         return new RunReport(
-                "demo",
-                7,
-                List.of(new RunReport.SiteTraffic(
-                        "mercy",
-                        40,
-                        401,
-                        400,
-                        3_355_443,
-                        25_690_112,
-                        "",
-                        Optional.of(new SiteShare(0.5, 0.25, 0.25, 0.5)))),
-                List.of(scores),
-                321.4,
-                Map.of("mode", "async <default>"),
-                Optional.of(new ImageArtifacts(0.04, 0.02, 0.9)),
-                Optional.of(gan));
+                        "demo",
+                        7,
+                        List.of(),
+                        List.of(scores),
+                        321.4,
+                        Map.of("mode", "async <default>"),
+                        Optional.of(new ImageArtifacts(0.04, 0.02, 0.9)),
+                        Optional.empty(),
+                        List.of())
+                .with(List.of(site), gan);
     }
 }

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
@@ -87,6 +88,40 @@ class RunReportTest {
     }
 
     @Test
+    void readsFromTheTopAndFoldsEveryTable() throws IOException {
+        RunReport report = Reports.of(List.of("A class is <lost>."), OURS, POOLED, MERCY, OTHER)
+                .withAlarms(List.of("A copy."));
+
+        String html = Files.readString(write(report));
+
+        String top = html.substring(html.indexOf("<h1>"), html.indexOf("<details>"));
+        assertThat(top)
+                .containsSubsequence(
+                        "<p class=\"alarm\">A copy.</p>",
+                        "<p class=\"alarm\">A class is &lt;lost&gt;.</p>",
+                        "<p class=\"verdict\">A U-Net",
+                        "<p class=\"private\">This page shows real images. Do not publish",
+                        "<p>pictures</p>",
+                        "synthetic images: 0.84 (0.84 to 0.84); all real images: 0.88 (0.88 to 0.88); site mercy",
+                        "<dt>own images</dt>")
+                .containsOnlyOnce("<svg")
+                .doesNotContain("<table", "previews");
+        assertThat(html.replaceAll("(?s)<details>.*?</details>", "")).doesNotContain("<table");
+        assertThat(html)
+                .contains(
+                        "<p>previews</p>",
+                        "<dt>pooled Dice</dt>",
+                        "<dt>object Dice</dt>",
+                        "<dt>AJI</dt>",
+                        "<dt>differential privacy</dt>");
+    }
+
+    @Test
+    void hasNothingInRedWithoutAnAlarm() throws IOException {
+        assertThat(write(Reports.of(OURS))).content().doesNotContain("class=\"alarm\"");
+    }
+
+    @Test
     void showsEachClassIfThereAreSeveral() throws IOException {
         SegmentationScore none = new SegmentationScore(
                 0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Map.of());
@@ -98,14 +133,14 @@ class RunReportTest {
                 Map.of());
 
         String html = Files.readString(write(Reports.of(uNet)));
-        assertThat(html).contains("Dice of 64", "<td>0.613</td>", "<td>-</td>", "no test image");
+        assertThat(html).contains("Dice of label 64", "<td>0.613</td>", "<td>-</td>", "no test image");
 
         html = Files.readString(write(Reports.of(OURS)));
         assertThat(html).doesNotContain("<th>Dice of ");
     }
 
     private Path write(RunReport report) {
-        report.writeTo(new RunFolder(folder), "<p>pictures</p>");
+        report.writeTo(new RunFolder(folder), "<p>pictures</p>", "<p>previews</p>");
         return folder.resolve("report.html");
     }
 }

@@ -215,7 +215,7 @@ class SyntheticFolderTest {
                         "| all sites' real images | 96 | 0.880 | 6.3 |",
                         "| one site's real images | 96 | 0.811 | 6.3 |",
                         "rank 1 (5)",
-                        "On a site’s own patients",
+                        "Compared with a site’s own images",
                         "Masks: they are new",
                         "trained without differential privacy",
                         "run nuclei, seed 7")
@@ -227,6 +227,7 @@ class SyntheticFolderTest {
         "3, 0, ran at 3 of 3 sites and raised no alarm, was off",
         "2, 0, At 1 it was off, ADG-450",
         "2, 1, ALARM (ADG-450) at 1 of 3 sites, no alarm",
+        "2, 1, resumed it still supplies masks and style, no masks or style of these sites",
         "0, 0, No site compared, no alarm"
     })
     void reportsTheCopyCheckAndThatItDidNotSeeTheDataSet(int clear, int alarmed, String reported, String notTold)

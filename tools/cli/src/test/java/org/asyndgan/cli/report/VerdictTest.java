@@ -14,13 +14,12 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     private static final String OURS_ALONE =
-            "A U-Net trained on the synthetic images alone reaches Dice 0.84 (0.84 to 0.84) on 10 held-out patients"
-                    + " (or images without a patient id)";
+            "A U-Net trained only on the synthetic images reaches Dice 0.84 on 10 real test patients (95 % interval 0.84 to 0.84)";
 
     @Test
     void startsByComparingSyntheticWithAllRealImages() {
         assertThat(Reports.of(OURS, POOLED, MERCY, OTHER).verdict())
-                .startsWith(OURS_ALONE + ". All real images together give 0.88, clearly more.");
+                .startsWith(OURS_ALONE + ", against 0.88 with all real images (clearly more).");
     }
 
     @Test
@@ -28,28 +27,33 @@ class VerdictTest {
         UNetScore weak = Reports.uNet(TrainingSet.ASYNDGAN, 0.7);
 
         assertThat(Reports.of(weak, POOLED, MERCY, OTHER).verdict())
-                .contains("own patients, its own images beat the synthetic ones at 2 of 2 sites");
+                .contains("clearly worse at 2 of 2 sites on its own patients");
     }
 
     @Test
     void worksWithoutBaselines() {
-        assertThat(Reports.of(OURS).verdict())
-                .isEqualTo(OURS_ALONE + ". The copy check ran at 1 of 1 site and raised no alarm.");
+        assertThat(Reports.of(OURS).verdict()).isEqualTo(OURS_ALONE + ".");
     }
 
     @Test
-    void endsWithTheWarningsAboutMasks() {
+    void startsWithTheWarningsAboutMasks() {
         assertThat(Reports.of(List.of("Warning: one.", "Warning: two."), OURS).verdict())
-                .endsWith("raised no alarm. Warning: one. Warning: two.");
+                .startsWith("Warning: one. Warning: two. A U-Net");
     }
 
     @Test
     void reportsGridArtefacts() {
-        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text()).contains("31.0 %", "2.0 %", "generator.kind");
+        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).alarms())
+                .singleElement()
+                .asString()
+                .contains("31.0 %", "2.0 %", "generator.kind");
     }
 
     @Test
     void reportsThatTheImagesAreNearlyAllTheSame() {
-        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text()).contains("0.10 times", "learningRate");
+        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).alarms())
+                .singleElement()
+                .asString()
+                .contains("0.10 times", "learningRate");
     }
 }

@@ -57,7 +57,7 @@ class RealReferencesTest {
                         new Dihedral(1).of(masks.clearedSample(mask.id()).image());
                 RealReferences.Partner partner = partners.nearest(mirrored.times(0.9));
                 assertThat(partner.site()).isEqualTo(site.name());
-                assertThat(partner.image()).isEqualTo(mirrored);
+                assertThat(partner.sample().image()).isEqualTo(mirrored);
             }
         }
     }

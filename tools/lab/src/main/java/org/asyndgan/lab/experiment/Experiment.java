@@ -1,5 +1,8 @@
 package org.asyndgan.lab.experiment;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +19,7 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.lab.experiment.SyntheticSources.GanResult;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.algorithm.FederatedTraining;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
@@ -27,7 +31,9 @@ import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.LineChart;
 import org.asyndgan.segmentation.evaluation.LineChart.Curve;
+import org.asyndgan.segmentation.evaluation.Picture;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.ResultPage;
 import org.asyndgan.segmentation.evaluation.ScoreTable;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
@@ -35,9 +41,9 @@ import org.asyndgan.segmentation.evaluation.Utility;
 /** Runs a {@link Comparison} per seed and fold, and updates the report and its tables incrementally. */
 public final class Experiment {
 
-    private static final String POOLED_GAN_NOTE = TrainingSet.POOLED_GAN.name()
-            + " has one style and one discriminator, whereas AsynDGAN has one of each per site by default. Their"
-            + " difference therefore does not measure the effect of distributed training.";
+    private static final String POOLED_GAN_NOTE =
+            "The pooled generator has one style and one discriminator, whereas AsynDGAN has one of each per site by default. Their"
+                    + " difference therefore does not measure the effect of distributed training.";
 
     public static final String TRAFFIC_NOTE =
             "Traffic per training, without headers and before compression. asyndgan exchanges masks, images and gradients at one byte per element."
@@ -182,8 +188,9 @@ public final class Experiment {
                 if (results.size() == folds.size()) {
                     scores.add(UNetScore.ofFolds(
                             results.stream().map(UNetResult::score).toList()));
-                    segmentations.putIfAbsent(set.name(), results.get(0).segmentations());
-                    losses.putIfAbsent(set.name(), results.get(0).losses());
+                    segmentations.putIfAbsent(set.label(), results.get(0).segmentations());
+                    Curve loss = results.get(0).losses();
+                    losses.putIfAbsent(set.name(), new Curve(set.label(), loss.x(), loss.y()));
                 }
             }
         }
@@ -197,32 +204,44 @@ public final class Experiment {
         TextTable traffic = traffic();
         List<List<String>> described = new ArrayList<>();
         describe(ExperimentSettings::describe).forEach((name, value) -> described.add(List.of(name, value)));
-        List<String> elements = List.of(
-                Html.verdict(utility.verdict()),
-                utility.html(),
-                folds.get(0).epsilon().isPresent() ? Html.note("Only asyndgan has differential privacy.") : "",
-                Html.heading("Scores on held-out real images"),
-                table.html(),
-                losses.containsKey(TrainingSet.POOLED_GAN.name()) ? Html.note(POOLED_GAN_NOTE) : "",
-                table.claims().html(),
-                traffic.rows().isEmpty() ? "" : Html.heading("Traffic") + traffic.html() + Html.note(TRAFFIC_NOTE),
-                Html.heading("U-Nets of the first seed and fold"),
-                Html.pictures(segmentations),
-                Html.note("Green: true positive. Orange: false negative. Blue: false positive."),
-                Html.grid(List.of(LineChart.figure("Training loss", "step", List.copyOf(losses.values())))),
+        List<String> details = List.of(
+                Html.details(
+                        "Segmentations and training loss of the first seed and fold",
+                        Html.note(
+                                "These colours are not classes. Green is found correctly, orange is missed, and blue is marked wrongly."),
+                        Html.pictures(segmentations),
+                        Html.grid(List.of(LineChart.figure("Training loss", "step", List.copyOf(losses.values()))))),
                 section(TrainingSet.ASYNDGAN),
                 section(TrainingSet.POOLED_GAN),
                 section(TrainingSet.DRAFT),
-                Html.heading("Settings"),
-                new TextTable(List.of("setting", "value"), described).html());
+                traffic.rows().isEmpty() ? "" : Html.details("Traffic", traffic.html(), Html.note(TRAFFIC_NOTE)),
+                Html.details("Settings", new TextTable(List.of("setting", "value"), described).html()));
+        List<String> alarms = folds.get(0).epsilon().isPresent()
+                ? List.of("Only the synthetic images were made with differential privacy; the other U-Nets have none.")
+                : List.of();
         folder.writeText("table.csv", table.csv());
         folder.writeText("traffic.csv", traffic.csv());
         folder.writeText("utility.csv", utility.csv());
         folder.writeJson("utility.json", utility);
-        folder.writeText("report.html", Html.page("AsynDGAN experiment", elements));
+        folder.writeText(
+                "report.html", new ResultPage("AsynDGAN experiment", alarms, table.scores(), sheet(), details).html());
+    }
+
+    /** Embeds the contact sheet of the first seed and fold. */
+    private String sheet() {
+        Path file =
+                folderOf(TrainingSet.ASYNDGAN, 0).path().resolve(GanResult.sheet(TrainingSet.ASYNDGAN, seeds.get(0)));
+        try {
+            return Html.note(
+                            "The upper half shows real images, and the lower half synthetic ones. To the right of each is its mask, which marks the classes to segment.")
+                    + Picture.ofSheet(Files.readAllBytes(file), "real and synthetic images");
+        } catch (IOException e) {
+            return Html.note("There are no synthetic images to show.");
+        }
     }
 
     private String section(TrainingSet gan) {
+        RunSettings run = folds.get(0).run();
         Map<String, List<String>> pictures = new LinkedHashMap<>();
         List<String> charts = new ArrayList<>();
         for (long seed : seeds) {
@@ -236,8 +255,16 @@ public final class Experiment {
                 }
             });
         }
-        String note = Html.note("The kernel distance to the real samples uses fixed random filters; lower is better.");
-        String title = gan.equals(TrainingSet.DRAFT) ? "Drafts without the refiner" : "GAN " + gan.name();
-        return pictures.isEmpty() ? "" : Html.heading(title) + Html.pictures(pictures) + note + Html.grid(charts);
+        if (pictures.isEmpty()) {
+            return "";
+        }
+        return Html.details(
+                "Each seed’s examples: " + gan.label(),
+                Html.note(
+                        "The kernel distance compares these images with the real ones through fixed random filters; lower is better."),
+                gan.equals(TrainingSet.POOLED_GAN) ? Html.note(POOLED_GAN_NOTE) : "",
+                Picture.legend(new ClassColours(run.classTable(), false), run),
+                Html.pictures(pictures),
+                Html.grid(charts));
     }
 }

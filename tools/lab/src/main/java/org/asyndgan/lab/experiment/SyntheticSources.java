@@ -111,9 +111,7 @@ final class SyntheticSources {
         folder.writeJson(GanResult.file(source, run.seed()), result);
         List<List<TrainingSample>> bands =
                 List.of(EvenlySpaced.of(real.training(), SHEET_CANDIDATES), EvenlySpaced.of(samples, SHEET_CANDIDATES));
-        folder.write(
-                "sheets/" + source.name() + "-seed" + run.seed() + ".png",
-                file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
+        folder.write(GanResult.sheet(source, run.seed()), file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
         observer.note(source.name() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
         return stored;
     }
@@ -180,6 +178,11 @@ final class SyntheticSources {
 
         static String file(TrainingSet gan, long seed) {
             return "gans/" + gan.name() + "-seed" + seed + ".json";
+        }
+
+        /** The contact sheet, with real images above synthetic ones. */
+        static String sheet(TrainingSet gan, long seed) {
+            return "sheets/" + gan.name() + "-seed" + seed + ".png";
         }
     }
 

@@ -80,7 +80,13 @@ class ExperimentTest {
                         tuple("real-all+real-west", 12));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
         assertThat(observer.stages()).hasSize(11 + 3).doesNotHaveDuplicates();
-        assertThat(folder.resolve("a/report.html")).content().contains("asyndgan+real-west", "GAN syn-all", "</html>");
+        assertThat(folder.resolve("a/report.html"))
+                .content()
+                .contains(
+                        "site west, both",
+                        "examples: pooled generator",
+                        "alt=\"real and synthetic images\"",
+                        "</html>");
         assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(12);
         assertThat(folder.resolve("a/sheets/asyndgan-seed1.png")).isNotEmptyFile();
         // A mask or image has 256 bytes, and a gradient 8 more: 4 masks and 2 gradients, 2 images, 32 samples.

@@ -1,0 +1,76 @@
+package org.asyndgan.segmentation.evaluation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+
+/**
+ * A report that reads from the top: alarms, verdict, pictures, one chart, and then folded details.
+ *
+ * @param alarms what the reader must know before using the data set, as plain text
+ * @param scores at least one; scores of the same training set come from different seeds
+ * @param pictures real and synthetic images, as HTML
+ * @param details {@linkplain Html#details folded sections}, which follow those about the scores
+ */
+public record ResultPage(
+        String title, List<String> alarms, List<UNetScore> scores, String pictures, List<String> details) {
+
+    private static final String VERDICT_TERMS = "A U-Net is a neural network that segments images. Dice measures how"
+            + " well its result overlaps the true mask, from 0 (not at all) to 1 (perfectly). A site is one hospital."
+            + " Test patients are kept out of training; an image without a patient id counts as one patient."
+            + " A difference is clear if its 95 % interval excludes 0.";
+
+    private static final String CHART_TERMS = "Each row is the same U-Net with other training data, scored on the test"
+            + " patients of all sites. The dot is its Dice, averaged over patients and classes. The line is the 95 %"
+            + " interval, which shows how much the result depends on the choice of test patients; it is missing if"
+            + " they are too few. Differences are computed patient by patient, so they can be clear although two"
+            + " lines overlap.";
+
+    /** Renders a self-contained page. */
+    public String html() {
+        Utility utility = Utility.of(scores);
+        List<String> page = new ArrayList<>();
+        alarms.forEach(alarm -> page.add(Html.paragraph("alarm", alarm)));
+        page.add(Html.verdict(utility.verdict()));
+        page.add(Html.note(VERDICT_TERMS));
+        page.add(Html.heading("Real and synthetic images"));
+        page.add(Html.paragraph("private", "This page shows real images. Do not publish it with the data set."));
+        page.add(pictures);
+        page.add(Html.heading("How well U-Nets segment real images"));
+        page.add(DiceChart.figure(scores));
+        page.add(Html.note(CHART_TERMS));
+        page.add(trainingSets());
+        page.add(Html.heading("Details"));
+        if (!utility.sites().isEmpty()) {
+            page.add(Html.details("What each site gains or loses", utility.sitesAsHtml()));
+        }
+        page.add(Html.details("All scores", new ScoreTable(scores).html()));
+        page.addAll(details);
+        return Html.page(title, page);
+    }
+
+    private String trainingSets() {
+        return Html.terms(scores.stream()
+                .map(score -> score.trainedOn().kind())
+                .distinct()
+                .sorted(DiceChart.ORDER)
+                .map(kind -> Map.entry(kind.label(), explanation(kind)))
+                .toList());
+    }
+
+    private static String explanation(TrainingSet.Kind kind) {
+        return switch (kind) {
+            case ASYNDGAN -> "The synthetic data set alone, without any real image.";
+            case REAL_ALL -> "The real images of all sites, as if the hospitals could pool them.";
+            case FEDAVG ->
+                "The sites train one U-Net on their real images by averaging its weights (FedAvg). They divide the steps among them.";
+            case DRAFT -> "The synthetic images before the refiner, the generator’s second stage, adds detail.";
+            case POOLED_GAN -> "The images of a generator that was trained on all real images in one place.";
+            case OWN -> "The real images of that site alone.";
+            case BOTH -> "First the synthetic data set (pre-training), and then the real images of that site.";
+            case CONTROL -> "First all real images, and then those of that site: what a perfect data set would give.";
+        };
+    }
+}
