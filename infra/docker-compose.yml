@@ -1,6 +1,7 @@
 # Runs the whole pipeline on one machine with the bundled sample images:
 #   docker compose -f infra/docker-compose.yml up          (or docker-compose, version 1.29)
-# The result is a scored segmentation model in the volume "segmenter". All state is in volumes and survives a restart.
+# The results are the generator file in the volume "results", and a scored segmentation model in the volume "segmenter".
+# All state is in volumes and survives a restart.
 # JAVA_OPTS sets JVM options for every worker, STEPS and SEGMENTATION_STEPS shorten the run, and LOG_FORMAT=text gives
 # readable logs. A run's settings are immutable, so choose a new RUN_NAME when you change the steps.
 # Sites automatically approve runs within their policy. With APPROVAL=manual, this prints the command to approve one:
@@ -138,7 +139,7 @@ services:
       # Cells have no orientation. Omit this flag for anatomical images.
       - --image-symmetry=dihedral
     environment: *run
-    volumes: ["generator:/state"]
+    volumes: ["generator:/state", "results:/results"]
 
   site-cytology:
     <<: *worker
@@ -226,6 +227,7 @@ services:
 volumes:
   kafka:
   generator:
+  results:
   site-cytology:
   site-fluorescence-a:
   site-fluorescence-b:

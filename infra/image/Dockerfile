@@ -17,8 +17,8 @@ RUN if [ ! -d infra/image/target/layers ]; then \
 FROM ${RUNTIME} AS worker
 # Same user id as Kafka's image, so that both can read a shared volume.
 RUN (getent passwd 1000 >/dev/null || useradd --uid 1000 --home-dir /nonexistent --no-create-home --shell /usr/sbin/nologin asyndgan) \
-    && mkdir -p /state /federation \
-    && chown 1000:1000 /state /federation
+    && mkdir -p /state /results /federation \
+    && chown 1000:1000 /state /results /federation
 COPY --from=build /src/infra/image/target/layers/code /app/code
 COPY --from=build /src/infra/image/target/layers/native /app/native
 COPY --from=build /src/infra/image/target/layers/lib /app/lib
@@ -28,7 +28,7 @@ COPY infra/image/asyndgan infra/image/healthy /app/
 COPY --from=build /src/infra/image/target/layers/own /app/own
 USER 1000:1000
 WORKDIR /state
-VOLUME ["/state"]
+VOLUME ["/state", "/results"]
 EXPOSE 8080
 ENTRYPOINT ["/app/asyndgan"]
 CMD ["--help"]
@@ -41,14 +41,14 @@ RUN [ -z "${GPU_PACKAGES}" ] || { \
         apt-get update && apt-get install -y --no-install-recommends ${GPU_PACKAGES} && rm -rf /var/lib/apt/lists/*; \
     }
 RUN (getent passwd 1000 >/dev/null || useradd --uid 1000 --home-dir /nonexistent --no-create-home --shell /usr/sbin/nologin asyndgan) \
-    && mkdir -p /state /federation \
-    && chown 1000:1000 /state /federation
+    && mkdir -p /state /results /federation \
+    && chown 1000:1000 /state /results /federation
 COPY --from=worker /opt/java /opt/java
 COPY --from=worker /app /app
 ENV PATH=/opt/java/openjdk/bin:/opt/java/bin:$PATH
 USER 1000:1000
 WORKDIR /state
-VOLUME ["/state"]
+VOLUME ["/state", "/results"]
 EXPOSE 8080
 ENTRYPOINT ["/app/asyndgan"]
 CMD ["--help"]

@@ -22,6 +22,8 @@ user: 1000
 state: {claim: "", size: 20Gi, storageClass: ""}
 # Likewise RELEASE-ledger, for a site with the flag privacy-epsilon.
 ledger: {claim: "", size: 1Gi, storageClass: ""}
+# Likewise RELEASE-results, in which the generator keeps the generator file of each finished run.
+results: {claim: "", size: 5Gi, storageClass: ""}
 # Request and limit. Default: 3Gi for generator, 2Gi for site and segment, 1Gi for live, 8Gi with a GPU.
 memory: ""
 # Uses one NVIDIA GPU. The image must be the Dockerfile's target worker-gpu.

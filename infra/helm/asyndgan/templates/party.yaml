@@ -19,6 +19,8 @@
 {{- end }}
 {{- if eq $party "generator" }}
   {{- $_ := required "A generator needs the name of its run; set flags.run." .Values.flags.run }}
+  {{- $_ := set $volumes "results" .Values.results }}
+  {{- $_ := set $flags "results" "/results" }}
 {{- end }}
 {{- range $flag, $value := .Values.flags }}
   {{- if or (hasKey $flags $flag) (eq $flag "privacy-ledger") }}

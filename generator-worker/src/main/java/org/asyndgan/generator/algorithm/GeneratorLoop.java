@@ -98,8 +98,10 @@ public final class GeneratorLoop {
             SnapshotSchedule snapshots,
             LongSupplier nanoTime,
             GeneratorObserver observer) {
-        List<SiteId> invited =
-                sites.stream().filter(site -> !without.contains(site)).toList();
+        link.erased().forEach(generator::erase);
+        List<SiteId> invited = sites.stream()
+                .filter(site -> !without.contains(site) && !generator.isErased(site))
+                .toList();
         this.generator = generator;
         this.planner = new FoldPlanner(generator, invited, new TopicBudgets(generator.run(), link, link, observer));
         this.datasets = new DatasetPlanner(generator.run(), generator.masks(), observer::buildingMasks);
@@ -212,7 +214,8 @@ public final class GeneratorLoop {
         if (steps.stream().anyMatch(step -> Previews.areDue(step.record(), generator.run()))) {
             observer.previewed(Previews.of(generator));
         }
-        if (generator.isFinished()) {
+        // After a withdrawal, no recovery must need that site's topics, because they may be deleted.
+        if (generator.isFinished() || steps.stream().anyMatch(GeneratorLoop::excludesASite)) {
             replaceSnapshot();
         } else if (snapshots.isDue()) {
             snapshot();
@@ -224,6 +227,10 @@ public final class GeneratorLoop {
                         r -> !r.folds().isEmpty() || (isAsync() && !r.batches().isEmpty()))) {
             waitingSince = now();
         }
+    }
+
+    private static boolean excludesASite(FoldStep step) {
+        return step.record().members().stream().anyMatch(change -> !change.status().allowsUse());
     }
 
     /**
@@ -265,6 +272,19 @@ public final class GeneratorLoop {
      * @throws CodedException ADG-304 if the replayed weights differ from the recorded checksum; nothing is written
      */
     public void recover() {
+        recover(true);
+    }
+
+    /**
+     * Recovers a run that has taken its last step, as {@link #recover} does.
+     *
+     * @throws LogLostException instead of resuming from an earlier step
+     */
+    public void recoverFinished() {
+        recover(false);
+    }
+
+    private void recover(boolean mayLoseSteps) {
         without.forEach(this::muteIfExcluded);
         inbox.gather(this::take);
         Optional<Long> restored = snapshots.latest(CentralGenerator.Saved.class).map(this::restore);
@@ -272,7 +292,7 @@ public final class GeneratorLoop {
         try {
             journalPosition = log.replay(journalPosition, this::repeat);
         } catch (LogLostException e) {
-            if (restored.isEmpty()) {
+            if (restored.isEmpty() || !(mayLoseSteps || generator.isFinished())) {
                 throw e;
             }
             if (!generator.isFinished()) {
@@ -286,6 +306,7 @@ public final class GeneratorLoop {
         timeouts = new AnswerTimeouts(
                 generator.run().deadline(), now(), generator.version().step() > 0);
         observer.started(generator, replayed);
+        planner.nextRevision((member, change) -> generator.isErased(change.site())).ifPresent(this::commit);
     }
 
     private long restore(Snapshot<CentralGenerator.Saved> snapshot) {
@@ -303,7 +324,7 @@ public final class GeneratorLoop {
         record.members().forEach(change -> readMasksIfMuted(change.site(), change.masksEnd()));
         isBitExact &= generator.canReproduce(record);
         long checksum =
-                generator.apply(FoldStep.read(record, generator.version(), log)).checksum();
+                generator.apply(generator.read(record, log)).checksum();
         if (isBitExact && checksum != record.checksum()) {
             requireSameBeginning(generator, record);
             throw new CodedException(
@@ -356,7 +377,8 @@ public final class GeneratorLoop {
         }
     }
 
-    private void replaceSnapshot() {
+    /** Saves the state, even if this step has been saved before a later record without a step. */
+    public void replaceSnapshot() {
         snapshots.replace(generator.version().step(), generator.snapshot(journalPosition));
     }
 
@@ -386,9 +408,9 @@ public final class GeneratorLoop {
         return false;
     }
 
-    /** Returns the generator of the data set; call it after {@link #publishSamples} has completed that. */
+    /** Returns the generator of the data set, once this or an earlier process has {@linkplain #publishSamples published} it. */
     public GeneratorFile generatorFile() {
-        return published.orElseThrow().file();
+        return published.orElseGet(() -> new SyntheticDataset(generator, datasets)).file();
     }
 
     private boolean publishUnlessRevised(List<SyntheticSample> samples) {

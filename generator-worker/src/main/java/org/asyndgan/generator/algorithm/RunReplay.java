@@ -88,7 +88,7 @@ public final class RunReplay {
                 return;
             }
             record.members().forEach(change -> generator.masks().readUpTo(change.site(), change.masksEnd(), log));
-            FoldRecord repeated = generator.apply(FoldStep.read(record, generator.version(), log));
+            FoldRecord repeated = generator.apply(generator.read(record, log));
             result = result.after(record, repeated.checksum());
             progress.accept(record.made().step());
         });

@@ -1,5 +1,7 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.runtime.setting.SettingsException;
+import java.nio.file.Path;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
@@ -20,12 +22,31 @@ public record GeneratorProperties(
                 List<String> without,
         @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialised from the seed.")
                 @Nullable
-                String initialWeights) {
+                String initialWeights,
+        @Flag(
+                label = "DIR",
+                value = "Folder for the generator file, with one subfolder per run. Must be outside the state folder."
+                        + " Default: results, beside the state folder.")
+        @Nullable
+        String results) {
 
     static final String PREFIX = "asyndgan.generator";
 
     public GeneratorProperties {
         sites = sites == null ? List.of() : List.copyOf(sites);
         without = without == null ? List.of() : List.copyOf(without);
+    }
+
+    /** Returns the absolute results folder; throws {@link SettingsException} if it is inside the state folder. */
+    Path resultsBeside(String stateFolder) {
+        Path state = Path.of(stateFolder).toAbsolutePath().normalize();
+        Path folder = (results == null ? state.resolveSibling("results") : Path.of(results))
+                .toAbsolutePath()
+                .normalize();
+        if (folder.startsWith(state)) {
+            throw SettingsException.refused("The results folder " + folder + " is inside the state folder " + state
+                    + ", which may be deleted after a run; set --results to a folder outside it");
+        }
+        return folder;
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import java.util.Set;
 import jakarta.inject.Singleton;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ public final class GeneratorReplay {
             JournalReader journal = resources.add(new JournalReader(link, run));
             SnapshotFolder snapshots = new SnapshotFolder(state, TrainingIdentity.of(run, GeneratorWorker.NAME), lines);
             CentralGenerator generator = resources.add(CentralGenerator.of(run, network, initial.file()));
+            GeneratorErasure.erasedSites(link, run, state, Set.of()).forEach(generator::erase);
             Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
             resources.add(generator.masks().storeIn(scratch));
             RunReplay.Result result = new RunReplay(generator, journal, step -> {}).replay(snapshots, fromSnapshot);
@@ -81,7 +83,7 @@ public final class GeneratorReplay {
                         ErrorCode.REPLAY_PARTIAL,
                         "Steps 0 to " + result.from() + " of run " + run.name()
                                 + " were not checked, because records that they need are gone, usually gradients older"
-                                + " than the brokers' retention. Pass --from-snapshot to accept a partial replay.");
+                                + " than the brokers' retention, or those of an erased site. Pass --from-snapshot to accept a partial replay.");
             }
         }
     }

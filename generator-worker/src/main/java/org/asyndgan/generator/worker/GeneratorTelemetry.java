@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import java.nio.file.Path;
 import static org.asyndgan.runtime.telemetry.EventType.debug;
 import static org.asyndgan.runtime.telemetry.EventType.info;
 import static org.asyndgan.runtime.telemetry.EventType.warn;
@@ -120,6 +121,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .problem("snapshots", "{reason}");
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
+    private static final EventType ERASED = warn("erased").published();
+    private static final EventType REBUILT = info("rebuilt");
     private static final EventType HANDOVER = info("handover").published();
     private static final EventType SHARE = info("share").published();
     private static final EventType SHARES = debug("shares").publishedWithoutText();
@@ -567,6 +570,18 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .data(Alerts.of(Alerts.Kind.MASKS_DIFFER, warning))
                 .with("reason", warning)
                 .emit();
+    }
+
+    void erased(SiteId site) {
+        telemetry
+                .event(ERASED)
+                .with("site", site)
+                .with("reason", "The site's topics were deleted, so the run continues without it.")
+                .emit();
+    }
+
+    void rebuilt(Path generatorFile) {
+        telemetry.event(REBUILT).local("file", generatorFile).emit();
     }
 
     void finished() {

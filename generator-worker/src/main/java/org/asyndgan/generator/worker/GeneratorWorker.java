@@ -1,5 +1,13 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.kafka.link.SiteErasure;
+import org.asyndgan.kafka.TransportException;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
+import java.nio.file.Files;
+import java.nio.file.AccessDeniedException;
+import java.io.IOException;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -45,12 +53,17 @@ public final class GeneratorWorker implements WorkerRole {
     static final String SHAPE_SETTINGS =
             "draft.width, generator.width, generator.blocks, generator.siteCode, image.channels and image.labels";
 
+    /** The errors which mean that neither the snapshots nor the log lead to the run's last step. */
+    private static final Set<ErrorCode> LOSSES =
+            Set.of(ErrorCode.RECORDS_LOST, ErrorCode.TOPIC_MISSING, ErrorCode.SITE_NOT_NAMED);
+
     private final WorkerProperties worker;
     private final GeneratorProperties properties;
     private final WorkerArguments arguments;
     private final LinkSettings link;
     private final Set<SiteId> sites;
     private final Set<SiteId> without;
+    private final Path results;
     private boolean isAnnounced;
     private boolean isFinished;
 
@@ -65,6 +78,7 @@ public final class GeneratorWorker implements WorkerRole {
         this.link = link;
         this.sites = idsOf(properties.sites());
         this.without = idsOf(properties.without());
+        this.results = properties.resultsBeside(worker.state());
     }
 
     /** Runs until the data set is published or the process is stopped, and returns a {@link Worker} exit code. */
@@ -77,17 +91,20 @@ public final class GeneratorWorker implements WorkerRole {
         try (RunCatalog catalog = new RunCatalog(link)) {
             Optional<RunSettings> known = catalog.find(worker.run()).map(RunStatus::settings);
             isFinished = catalog.isFinished(worker.run());
+            known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             // Announcing makes the sites switch to this run, so skip it when reconnecting or if the flags conflict.
             if (isFinished
                     || isAnnounced
                     || known.flatMap(arguments::unmetCondition).isPresent()) {
                 return;
             }
-            known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
+            Set<SiteId> erased = known.map(this::erasedSites).orElse(Set.of());
+            sites.addAll(erased);
             requireSites(run);
+            requireWritableResults(run);
             GeneratorMemory.ofTraining(run, sites.size()).require();
-            RunAdmin.open(link, run, List.copyOf(sites));
+            RunAdmin.open(link, run, sites.stream().filter(site -> !erased.contains(site)).toList());
             isAnnounced = true;
         }
     }
@@ -95,35 +112,58 @@ public final class GeneratorWorker implements WorkerRole {
     @Override
     public RunTask open(RunContext context) {
         RunSettings run = context.run();
-        LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(context.link(), context.run()));
-        GeneratorTelemetry telemetry =
-                new GeneratorTelemetry(context.run(), context.telemetry(), previews::send, context::checkStop);
-        if (isFinished) {
-            return new FinishedRun(telemetry);
+        if (isFinished && Files.exists(generatorFile(run)) && !awaitsSamples(run)) {
+            return new FinishedRun(new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop));
         }
-        Path state = context.state();
-        Network network = context.own(CentralGenerator.network(run));
-        InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
-        initial.assignTo(network.parameters(), SHAPE_SETTINGS);
-        CentralGenerator generator = context.own(CentralGenerator.of(run, network, initial.file()));
-        context.own(generator.masks().storeIn(state));
-        TrainingIdentity identity = TrainingIdentity.of(run, NAME)
-                .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
-        SnapshotFolder snapshots = new SnapshotFolder(state, identity, telemetry::damagedSnapshot);
-        if (!snapshots.requireSameTraining()) {
-            requireSameBeginning(generator);
+        requireWritableResults(run);
+        OpenRun open = new OpenRun(context);
+        try {
+            return open.recover();
+        } catch (CodedException e) {
+            throw isFinished && LOSSES.contains(e.code()) ? notRebuilt(run, e.getMessage(), e) : e;
         }
-        GeneratorLink topics = context.own(new GeneratorLink(link, run, List.copyOf(sites)));
-        GeneratorLoop loop = new GeneratorLoop(
-                generator,
-                sites,
-                without,
-                topics,
-                new SnapshotSchedule(snapshots, System::nanoTime, telemetry),
-                System::nanoTime,
-                telemetry);
-        loop.recover();
-        return new OpenRun(loop, topics, context, telemetry);
+    }
+
+    private Path generatorFile(RunSettings run) {
+        return results.resolve(run.name()).resolve(GeneratorFile.NAME);
+    }
+
+    /** Whether an erasure has deleted the data set. */
+    private boolean awaitsSamples(RunSettings run) {
+        try (SiteErasure topics = new SiteErasure(link, run)) {
+            return topics.awaitsSamples();
+        }
+    }
+
+    /** Fails before the training instead of after it. */
+    private void requireWritableResults(RunSettings run) {
+        Path folder = generatorFile(run).getParent();
+        try {
+            Files.createDirectories(folder);
+            if (!Files.isWritable(folder)) {
+                throw new AccessDeniedException(folder.toString());
+            }
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.GENERATOR_FILE_UNUSABLE,
+                    "The folder " + folder + " cannot be written (" + FileErrors.reason(e)
+                            + "). Set --results to a writable folder.",
+                    e);
+        }
+    }
+
+    private CodedException notRebuilt(RunSettings run, String reason, Exception cause) {
+        return new CodedException(
+                ErrorCode.GENERATOR_FILE_LOST,
+                "Run " + run.name() + " is finished, but " + generatorFile(run)
+                        + " or its data set is missing and cannot be rebuilt. " + reason
+                        + " Set --results to the folder that has the file, or restore it or the state folder from a"
+                        + " backup.",
+                cause);
+    }
+
+    private Set<SiteId> erasedSites(RunSettings run) {
+        return GeneratorErasure.erasedSites(link, run, worker.stateOf(run, NAME), without);
     }
 
     private static Set<SiteId> idsOf(List<String> names) {
@@ -167,34 +207,103 @@ public final class GeneratorWorker implements WorkerRole {
         }
     }
 
-    private static final class OpenRun implements RunTask {
+    private final class OpenRun implements RunTask {
 
-        private final GeneratorLoop loop;
-        private final GeneratorLink topics;
         private final RunContext context;
+        private final RunSettings run;
+        private final StateLock lock;
         private final GeneratorTelemetry telemetry;
+        private GeneratorLink topics;
+        private GeneratorLoop loop;
+        private boolean isRecovered;
         private boolean isPublished;
 
-        OpenRun(GeneratorLoop loop, GeneratorLink topics, RunContext context, GeneratorTelemetry telemetry) {
-            this.loop = loop;
-            this.topics = topics;
+        /** The lock is opened first and therefore closed last, when nothing is being written any longer. */
+        OpenRun(RunContext context) {
             this.context = context;
-            this.telemetry = telemetry;
+            this.run = context.run();
+            this.lock = context.own(new StateLock(context.state()));
+            lock.use(context::checkStop);
+            LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(link, run));
+            this.telemetry = new GeneratorTelemetry(run, context.telemetry(), previews::send, this::checkInterruption);
+        }
+
+        /** Called during long operations. None follows a step that is in no snapshot, so none is saved. */
+        private void checkInterruption() {
+            context.checkStop();
+            if (isRecovered && lock.isRequested()) {
+                context.reopen();
+            }
+        }
+
+        RunTask recover() {
+            Path state = context.state();
+            Network network = context.own(CentralGenerator.network(run));
+            InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
+            initial.assignTo(network.parameters(), SHAPE_SETTINGS);
+            CentralGenerator generator = context.own(CentralGenerator.of(run, network, initial.file()));
+            context.own(generator.masks().storeIn(state));
+            TrainingIdentity identity = TrainingIdentity.of(run, NAME)
+                    .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
+            SnapshotFolder snapshots = new SnapshotFolder(state, identity, telemetry::damagedSnapshot);
+            if (!snapshots.requireSameTraining()) {
+                requireSameBeginning(generator);
+            }
+            topics = context.own(new GeneratorLink(link, run, sites, erasedSites(run)));
+            topics.erased().forEach(telemetry::erased);
+            var schedule = new SnapshotSchedule(snapshots, System::nanoTime, telemetry);
+            loop = new GeneratorLoop(generator, sites, without, topics, schedule, System::nanoTime, telemetry);
+            if (isFinished) {
+                loop.recoverFinished();
+            } else {
+                loop.recover();
+            }
+            isRecovered = true;
+            return this;
         }
 
         @Override
         public int pollOnce() {
+            if (lock.isRequested()) {
+                loop.replaceSnapshot();
+                context.reopen();
+            }
+            try {
+                return isFinished ? rebuild() : advance();
+            } catch (TransportException e) {
+                if (e.code() == ErrorCode.TOPIC_MISSING && !topics.erased().containsAll(erasedSites(run))) {
+                    context.reopen();
+                }
+                throw e;
+            }
+        }
+
+        private int advance() {
             telemetry.beginPoll(loop);
             if (loop.canPublish()) {
                 isPublished = loop.publishSamples();
                 if (isPublished) {
-                    loop.generatorFile().writeTo(context.state().resolve(GeneratorFile.NAME));
+                    loop.generatorFile().writeTo(generatorFile(run));
                 }
                 return 1;
             }
             int work = loop.pollOnce();
             telemetry.endPoll(work, topics.blockedNanos());
             return work;
+        }
+
+        /** Writes the same file as the run did. After an erasure the file differs, so the data set is revised too. */
+        private int rebuild() {
+            if (!loop.isFinished()) {
+                throw notRebuilt(run, "Its journal ends before the last step.", null);
+            }
+            if (!topics.erased().isEmpty() && !loop.publishSamples()) {
+                throw notRebuilt(run, "Too few of the sites that the generator has learnt are left.", null);
+            }
+            loop.generatorFile().writeTo(generatorFile(run));
+            telemetry.rebuilt(generatorFile(run));
+            isPublished = true;
+            return 1;
         }
 
         @Override
@@ -205,7 +314,9 @@ public final class GeneratorWorker implements WorkerRole {
         @Override
         public void finish() {
             telemetry.reportShares(loop.siteShares());
-            RunAdmin.finish(context.link(), context.run());
+            if (!isFinished) {
+                RunAdmin.finish(link, run);
+            }
             telemetry.finished();
         }
 

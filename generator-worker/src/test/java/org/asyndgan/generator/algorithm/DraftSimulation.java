@@ -1,5 +1,6 @@
 package org.asyndgan.generator.algorithm;
 
+import org.asyndgan.protocol.GeneratorVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -231,6 +232,48 @@ class DraftSimulation {
         assertThat(loop.lacksDenoisers()).isTrue();
         assertThat(loop.canPublish()).isFalse();
         assertThat(log.of(dark.id).batches.end()).isEqualTo(batches);
+    }
+
+    /** The steps are before the first one, in the draft, at its end, in the refiner's stage, and the last. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 12, 14, 18})
+    void continuesWithoutAnErasedSiteThatKeepsSendingAndRecoversTheSameWeights(int step) {
+        dark.mask = LabelMap.generate(SIDE, SIDE, 2, p -> p % 2);
+        start(bright, dark);
+        runTo(step);
+        loop.replaceSnapshot();
+
+        log.erase(dark.id);
+        restart();
+        new Site("dark", 0).join();
+        runTo(18);
+        long checksum = generator.checksum();
+        restart();
+
+        assertThat(generator.checksum()).isEqualTo(checksum);
+        assertThat(generator.version().epoch()).isOne();
+        assertThat(generator.masks().received(dark.id)).isZero();
+        assertThat(log.of(dark.id).batches.all()).isEmpty();
+        assertThat(generator.snapshot(0).tensors().keySet()).noneMatch(name -> name.contains("dark"));
+        assertThat(loop.publishSamples()).isTrue();
+        assertThat(log.samples().all()).hasSize(4).allMatch(sample -> sample.labels().equals(MASK));
+        assertThat(loop.generatorFile().styles()).containsExactly(generator.style(bright.id));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 13})
+    void repeatsTheStepsSinceItsSnapshotIfASiteIsErasedAfterAKill(int step) {
+        start(bright, dark);
+        runTo(step);
+        loop.replaceSnapshot();
+        runTo(step + 3);
+
+        log.erase(dark.id);
+        restart();
+
+        assertThat(generator.version()).isEqualTo(new GeneratorVersion(2, step));
+        runTo(18);
+        assertThat(loop.publishSamples()).isTrue();
     }
 
     @Test

@@ -1,5 +1,10 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.kafka.log.TopicProvisioner;
+import org.asyndgan.base.FolderTree;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -75,8 +80,8 @@ class GeneratorWorkerIT {
     private final List<Running> started = new ArrayList<>();
     private final ScriptedSite mercy = new ScriptedSite("mercy");
 
-    @TempDir
-    Path state;
+    private Path state;
+    private Path results;
 
     @BeforeAll
     static void startStack(@TempDir Path folder) {
@@ -89,7 +94,9 @@ class GeneratorWorkerIT {
     }
 
     @BeforeEach
-    void listen() {
+    void listen(@TempDir Path folder) {
+        state = folder.resolve("state");
+        results = folder.resolve("results");
         System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
     }
 
@@ -118,13 +125,7 @@ class GeneratorWorkerIT {
         until(() -> again.waitingFor().equals("nothing: the run is over"), again);
         ends(generator("one", Map.of(), Map.of("steps", 7)), Worker.FAILED);
         assertThat(errors()).contains("Run one", "steps=4", "but 7", "ADG-505");
-        try (RunCatalog catalog = new RunCatalog(link());
-                RunTail<SyntheticSample> samples = RunTail.samples(
-                        link(), catalog.require(Optional.empty()).settings())) {
-            List<SyntheticSample> published = new ArrayList<>();
-            samples.readToEnd(published::add);
-            assertThat(published).hasSize(4);
-        }
+        assertThat(samples()).hasSize(4);
 
         List<String> lines = new ArrayList<>();
         GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add);
@@ -138,6 +139,87 @@ class GeneratorWorkerIT {
         lines.clear();
         GeneratorReplay.run(arguments(Map.of(), Map.of()), null, true, lines::add);
         assertThat(String.join("\n", lines)).contains("steps 2 to 4").doesNotContain("every step");
+    }
+
+    @Test
+    void theGeneratorFileOutlivesTheStateAndIsRebuiltWhileTheLogAllowsIt() throws IOException {
+        Running site = site(mercy, Map.of("asyndgan.run", "one"), Map.of());
+        ends(generator("one", Map.of(SITES, "mercy"), TINY), Worker.DONE);
+        ends(site, Worker.DONE);
+        Path file = results.resolve("one/generator.safetensors");
+
+        FolderTree.remove(state);
+        byte[] original = Files.readAllBytes(file);
+
+        Files.delete(file);
+        ends(generator("one", Map.of(), Map.of()), Worker.DONE);
+        assertThat(file).hasBinaryContent(original);
+
+        FolderTree.remove(state);
+        Files.delete(file);
+        deleteFirstGradient();
+        ends(generator("one", Map.of(), Map.of()), Worker.FAILED);
+        assertThat(errors()).contains(file.toString(), "no longer holds the gradient", "(ADG-355)");
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void aSiteWhoseTopicsAreDeletedByHandIsLeftOutOnlyOnRequestAndThenForGood() {
+        ScriptedSite gone = new ScriptedSite("gone");
+        gone.holdAt = 2;
+        mercy.holdAt = 3;
+        Running stays = site(mercy, Map.of(), Map.of());
+        Running goes = site(gone, Map.of(), Map.of());
+        Running first = generator("one", Map.of(SITES, "mercy,gone"), TINY);
+        until(() -> gone.latestStep == 2, first, stays, goes);
+        first.stop();
+        goes.stop();
+        try (TopicProvisioner topics = new TopicProvisioner(link().broker())) {
+            topics.delete(link().topics(RunSettings.DEFAULT.with("name", "one")).ofSite(new SiteId("gone")));
+        }
+
+        ends(generator("one", Map.of(SITES, "mercy,gone"), Map.of()), Worker.FAILED);
+        assertThat(errors()).contains(".gone.one was deleted", "./asyndgan erase", "(ADG-106)");
+
+        Running second = generator("one", Map.of("asyndgan.generator.without", "gone"), Map.of());
+        until(() -> mercy.latestStep == 3, second, stays);
+        second.stop();
+        mercy.holdAt = Long.MAX_VALUE;
+        ends(generator("one", Map.of(SITES, "mercy,gone"), Map.of()), Worker.DONE);
+        assertThat(samples()).hasSize(4).allMatch(sample -> sample.origin().withdrawals().size() == 1);
+    }
+
+    @Test
+    void erasingASiteFromAFinishedRunReplacesADataSetWithItsRealMasks() {
+        site(mercy, Map.of(), Map.of());
+        site(new ScriptedSite("gone"), Map.of(), Map.of());
+        ends(generator("one", Map.of(SITES, "mercy,gone"), TINY), Worker.DONE);
+        List<String> lines = new ArrayList<>();
+        var erasure = new GeneratorErasure(link(), state, new SiteId("gone"), lines::add);
+
+        erasure.eraseFrom(Optional.empty());
+        assertThat(samples()).isEmpty();
+        assertThat(String.join("\n", lines)).contains("Deleted the published data set", "What cannot be removed");
+
+        ends(generator("one", Map.of(), Map.of()), Worker.DONE);
+        erasure.eraseFrom(Optional.of("one"));
+        assertThat(samples()).hasSize(4).allMatch(sample -> sample.origin().withdrawals().size() == 1);
+        assertThat(GeneratorFile.read(results.resolve("one/generator.safetensors")).styles())
+                .extracting(style -> style.site().slug())
+                .containsExactly("mercy");
+        assertThatThrownBy(() ->
+                        new GeneratorErasure(link(), state, new SiteId("typo"), lines::add).eraseFrom(Optional.empty()))
+                .hasMessageContainingAll("typo", "(ADG-356)");
+    }
+
+    private List<SyntheticSample> samples() {
+        try (RunCatalog catalog = new RunCatalog(link());
+                RunTail<SyntheticSample> samples = RunTail.samples(
+                        link(), catalog.require(Optional.empty()).settings())) {
+            List<SyntheticSample> published = new ArrayList<>();
+            samples.readToEnd(published::add);
+            return published;
+        }
     }
 
     @Test
@@ -260,8 +342,13 @@ class GeneratorWorkerIT {
                 generator("one", Map.of(SITES, "mercy", "asyndgan.generator.initial-weights", "none"), TINY),
                 Worker.FAILED);
 
+        ends(
+                generator("one", Map.of(SITES, "mercy", "asyndgan.generator.results", state + "/results"), TINY),
+                Worker.FAILED);
+
         assertThat(errors())
                 .contains(
+                        "is inside the state folder",
                         "--quorum 2 exceeds the number of sites [mercy]; lower it or add sites. (ADG-503)",
                         "(ADG-616)");
         try (RunCatalog catalog = new RunCatalog(link())) {
@@ -291,7 +378,7 @@ class GeneratorWorkerIT {
     }
 
     private Running site(ScriptedSite site, Map<String, Object> own, Map<String, Object> conditions) {
-        return start("site", arguments(own, conditions), site);
+        return start("scripted", arguments(own, conditions), site);
     }
 
     private Running start(String kind, WorkerArguments arguments, WorkerRole... role) {

@@ -85,9 +85,19 @@ public final class RunContext implements AutoCloseable {
         }
     }
 
+    /** Abandons the task, so that the worker closes this context and opens the run again, as after a crash. */
+    public void reopen() {
+        throw new Reopened();
+    }
+
     @Override
     public void close() {
         resources.close();
+    }
+
+    static final class Reopened extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
     }
 
     static final class Stopped extends RuntimeException {

@@ -76,6 +76,8 @@ final class WorkerLoop {
                 workOnRuns(kind);
             } catch (RunContext.Stopped e) {
                 return;
+            } catch (RunContext.Reopened e) {
+                doublings = 0;
             } catch (TransportException e) {
                 if (!e.isRetriable()) {
                     throw e;

@@ -33,7 +33,8 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(SegmentCommand.class, "train and score a U-Net, or predict masks"),
                             new Entry(LiveCommand.class, "serve a run's dashboard"),
                             new Entry(ReplayCommand.class, "verify a run from its log"),
-                            new Entry(DeadLettersCommand.class, "list rejected records"))),
+                            new Entry(DeadLettersCommand.class, "list rejected records"),
+new Entry(EraseCommand.class, "delete what it holds of a site"))),
             new CommandGroup(
                     "Tools",
                     List.of(

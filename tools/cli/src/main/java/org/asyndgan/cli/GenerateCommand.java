@@ -41,7 +41,7 @@ public final class GenerateCommand implements Runnable {
             required = true,
             paramLabel = "PATH",
             description =
-                    "The folder of a demo or train run, or " + GeneratorFile.NAME + " from a generator's state folder.")
+                    "The folder of a demo or train run, or " + GeneratorFile.NAME + " from a generator's results folder.")
     private Path generator;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "New folder for the data set.")
@@ -83,7 +83,7 @@ public final class GenerateCommand implements Runnable {
     public void run() {
         requireConsistentFlags();
         LogFile.anywhere();
-        GeneratorFile file = GeneratorFile.read(RunFolder.find(generator, "generator", GeneratorFile.NAME));
+        GeneratorFile file = GeneratorFile.read(RunFolder.findResult(generator, GeneratorFile.NAME));
         SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
         folder.requireNew();
         RunSettings run = file.run();

@@ -1,5 +1,6 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.kafka.link.SiteErasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -273,6 +274,26 @@ class LeastPrivilegeIT {
             site.present(manifest(late));
 
             assertThat(gathered(RUN, named)).contains(new Arrival.Presented(late, manifest(late), 0));
+        }
+    }
+
+    @Test
+    void onlyTheOperatorErasesASiteWhichThenCannotSendAnyMore() {
+        RunSettings run = RUN.with("name", "erased");
+        RunAdmin.open(link("generator"), run, List.of(OTHER, CHARITE));
+        try (SiteErasure byGenerator = new SiteErasure(link("generator"), run);
+                SiteErasure byOperator = new SiteErasure(operator, run)) {
+            assertThatThrownBy(() -> byGenerator.mark(OTHER)).hasMessageContaining("ADG-108");
+            assertThatThrownBy(() -> byGenerator.deleteRecords(OTHER)).hasMessageContaining("ADG-108");
+
+            byOperator.mark(OTHER);
+            byOperator.deleteRecords(OTHER);
+            byOperator.deleteSamples();
+
+            assertThat(byGenerator.marked()).containsExactly(OTHER);
+            assertThat(byGenerator.lackingTopics(List.of(OTHER, CHARITE))).containsExactly(OTHER);
+            assertThat(byGenerator.awaitsSamples()).isTrue();
+            assertThatThrownBy(() -> new SiteLink(link(OTHER.slug()), run, OTHER)).hasMessageContaining("ADG-106");
         }
     }
 

@@ -47,7 +47,7 @@ public record GeneratorFile(
         List<Example> examples,
         Optional<MaskLimits> limits) {
 
-    /** The file's name in the generator's state folder. */
+    /** The file's name in the results folder of its run. */
     public static final String NAME = "generator.safetensors";
 
     private static final String CONTENTS = "generation";
@@ -82,7 +82,7 @@ public record GeneratorFile(
             throw new CodedException(
                     ErrorCode.GENERATOR_FILE_UNUSABLE,
                     path + " is not a usable generator: " + FileErrors.reason(e) + ". Use the " + NAME
-                            + " that a finished run leaves in its generator's state folder.",
+                            + " that a finished run leaves in its results folder.",
                     e);
         }
     }

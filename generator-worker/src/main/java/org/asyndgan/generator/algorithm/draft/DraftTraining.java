@@ -1,5 +1,6 @@
 package org.asyndgan.generator.algorithm.draft;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -150,7 +151,8 @@ public final class DraftTraining {
     /** Closes a batch that got no usable answer. Its chains will be sent again. */
     public void drop(BatchId batch) {
         SiteAnswers site = sites.get(batch.site());
-        site.idle.addAll(site.open.remove(batch.sequence()));
+        // An erased site has no chains.
+        site.idle.addAll(Objects.requireNonNullElse(site.open.remove(batch.sequence()), List.of()));
     }
 
     /**
@@ -371,6 +373,13 @@ public final class DraftTraining {
         return new Snapshot<>(new State(trainer.steps(), summaries), tensors);
     }
 
+    /** Returns the tensors of a snapshot without a site's chains and answers; see {@link State#without}. */
+    public static Map<String, Supplier<float[]>> tensorsWithout(SiteId site, Snapshot<?> snapshot) {
+        Map<String, Supplier<float[]>> tensors = new TreeMap<>(snapshot.tensors());
+        tensors.keySet().removeAll(Set.of(PREFIX + "images." + site, PREFIX + "denoised." + site));
+        return tensors;
+    }
+
     /** Restores a {@link #snapshot}. The library must already hold the sites' masks. */
     public void restore(State state, Function<String, float[]> tensors) {
         trainer.restore(state.updates(), name -> tensors.apply(PREFIX + name));
@@ -413,7 +422,19 @@ public final class DraftTraining {
      *
      * @param sites in the order of their first batch
      */
-    public record State(long updates, List<SiteSummary> sites) {}
+    public record State(long updates, List<SiteSummary> sites) {
+
+        /** Forgets a site's samples and class means. It keeps its place, so the others keep their embeddings. */
+        public State without(SiteId site) {
+            return new State(
+                    updates,
+                    sites.stream()
+                            .map(own -> own.site().equals(site)
+                                    ? new SiteSummary(site, own.sums().cleared(), 0, List.of(), List.of(), List.of())
+                                    : own)
+                            .toList());
+        }
+    }
 
     /**
      * One site's part of a snapshot. Its samples are the idle chains, those of the open batches, and the buffer.

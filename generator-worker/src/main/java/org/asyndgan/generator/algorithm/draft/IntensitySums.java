@@ -21,6 +21,10 @@ public record IntensitySums(int channels, double[] sums, long[] counts) {
         return new IntensitySums(channels, new double[classes * channels], new long[classes * channels]);
     }
 
+    IntensitySums cleared() {
+        return empty(sums.length / channels, channels);
+    }
+
     /** Adds an answer [C, H, W], except where it is NaN. */
     void add(LabelMap labels, FloatTensor answer) {
         for (int c = 0; c < channels; c++) {

@@ -1,5 +1,8 @@
 package org.asyndgan.generator.algorithm.folding;
 
+import org.asyndgan.protocol.port.RunLog;
+import org.asyndgan.protocol.LogLostException;
+import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,6 +71,8 @@ public final class CentralGenerator implements AutoCloseable {
     /** Each member's style, for the current state; empty until it is needed. */
     private final Map<SiteId, Style> styles = new TreeMap<>();
 
+    private final Set<SiteId> erased = new TreeSet<>();
+
     /** The network must have the inputs and outputs of the run's generator. The caller closes it. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
         this(run, network, optimizer, Optional.empty());
@@ -102,6 +107,35 @@ public final class CentralGenerator implements AutoCloseable {
     public static Network network(RunSettings run) {
         return run.generatorNetwork()
                 .open(new Seed(run.seed()).at("generator weights").value());
+    }
+
+    /** Declares that a site's masks and answers are gone. Call it before restoring a snapshot or applying a record. */
+    public void erase(SiteId site) {
+        erased.add(site);
+        masks.erase(site);
+    }
+
+    public boolean isErased(SiteId site) {
+        return erased.contains(site);
+    }
+
+    /**
+     * Reads the gradients of a committed record, so that it can be applied again.
+     *
+     * @throws LogLostException if {@link FoldStep#read} does, or the record trained while an erased site was in use.
+     *     Even the other sites' steps then depend on that site, through its buffered answers and its style
+     */
+    public FoldStep read(FoldRecord record, RunLog log) {
+        RunState after = state.with(record.members());
+        boolean trains = !record.folds().isEmpty() || !record.batches().isEmpty();
+        for (SiteId site : erased) {
+            if (trains && (state.isInUse(site) || after.isInUse(site))) {
+                throw new LogLostException(
+                        ErrorCode.RECORDS_LOST,
+                        "Step " + record.made().step() + " depends on site " + site + ", which has been erased.");
+            }
+        }
+        return FoldStep.read(record, version(), log);
     }
 
     /**
@@ -359,13 +393,14 @@ public final class CentralGenerator implements AutoCloseable {
                 state,
                 ofAdversarial.state(),
                 ofDraft.map(Snapshot::state).orElse(null),
-                members().keySet().stream().map(this::style).toList(),
+                members().keySet().stream().filter(site -> !isErased(site)).map(this::style).toList(),
                 origin().orElse(null));
         return new Snapshot<>(saved, tensors);
     }
 
     /** Restores a snapshot and returns the journal position from which to continue. */
-    public long restore(Snapshot<Saved> snapshot) {
+    public long restore(Snapshot<Saved> stored) {
+        Snapshot<Saved> snapshot = without(erased, stored);
         Saved saved = snapshot.state();
         state = saved.run();
         members().forEach((site, member) -> masks.freeze(site, member.masksEnd()));
@@ -377,6 +412,15 @@ public final class CentralGenerator implements AutoCloseable {
             own.isSamplerCurrent = false;
         });
         return saved.journalPosition();
+    }
+
+    /** Returns a snapshot without these sites' buffers and styles. The weights keep what they have learnt. */
+    public static Snapshot<Saved> without(Set<SiteId> sites, Snapshot<Saved> snapshot) {
+        Snapshot<Saved> rest = snapshot;
+        for (SiteId site : sites) {
+            rest = new Snapshot<>(rest.state().without(site), DraftTraining.tensorsWithout(site, rest));
+        }
+        return rest;
     }
 
     /** Frees the networks that the generator has created itself. */
@@ -391,7 +435,7 @@ public final class CentralGenerator implements AutoCloseable {
      *
      * @param earlierSteps the steps whose weights are still needed by open batches
      * @param draftOrNull null in a run without a draft
-     * @param styles of all members, needed to generate images from the snapshot
+     * @param styles of all members that are not erased, needed to generate images from the snapshot
      * @param originOrNull the value of {@link #origin}, needed to export weights from the snapshot
      */
     public record Saved(
@@ -400,7 +444,18 @@ public final class CentralGenerator implements AutoCloseable {
             List<Long> earlierSteps,
             DraftTraining.State draftOrNull,
             List<Style> styles,
-            WeightsOrigin originOrNull) {}
+            WeightsOrigin originOrNull) {
+
+        private Saved without(SiteId site) {
+            return new Saved(
+                    journalPosition,
+                    run,
+                    earlierSteps,
+                    draftOrNull == null ? null : draftOrNull.without(site),
+                    styles.stream().filter(style -> !style.site().equals(site)).toList(),
+                    originOrNull);
+        }
+    }
 
     /** The draft's training, and a second network with its averaged weights, which samples the drafts. */
     private final class Drafts {

@@ -26,7 +26,7 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
      * @param before version of the generator that will replay the record
      * @throws LogLostException if the record is from another generator epoch, or one of its gradients was deleted
      */
-    public static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
+    static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
         if (record.made().epoch() != before.epoch()) {
             throw new LogLostException(
                     ErrorCode.RECORDS_LOST,

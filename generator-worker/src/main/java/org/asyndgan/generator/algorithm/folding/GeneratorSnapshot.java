@@ -39,7 +39,7 @@ public final class GeneratorSnapshot {
                 .toList();
     }
 
-    /** Returns the style of any site that had joined; empty for another site. */
+    /** Returns the style of any site that had joined and is not erased; empty for another site. */
     public Optional<Style> style(SiteId site) {
         return snapshot.state().styles().stream()
                 .filter(style -> style.site().equals(site))

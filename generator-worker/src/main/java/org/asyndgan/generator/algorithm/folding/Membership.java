@@ -30,7 +30,7 @@ import org.asyndgan.protocol.port.Arrival;
  * <pre>
  * status       begins when the site                      ends when it
  * SUSPENDED    exceeds a topic's budget                  never
- * WITHDRAWN    declines the run                          joins again
+ * WITHDRAWN    declines the run, or is erased            joins again, unless it is erased
  * QUARANTINED  stops with an unresolved copy alarm       joins again
  * REVOKED      is revoked                                is admitted again
  * LEFT         reports another state, or is not invited  joins again and is invited
@@ -162,6 +162,9 @@ final class Membership {
 
     /** Falls back on the journal, because compaction keeps only a site's latest manifest. */
     private Status consentOf(SiteId site) {
+        if (generator.isErased(site)) {
+            return Status.WITHDRAWN;
+        }
         if (consents.containsKey(site)) {
             return consents.get(site);
         }

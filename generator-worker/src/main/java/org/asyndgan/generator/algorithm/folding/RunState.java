@@ -134,6 +134,11 @@ public record RunState(
         return members.containsKey(site) && members.get(site).status() == status;
     }
 
+    /** Whether a site is a member whose masks and style may be used. */
+    public boolean isInUse(SiteId site) {
+        return members.containsKey(site) && members.get(site).status().allowsUse();
+    }
+
     /** Returns the share π_j of each active site. The shares sum to 1. */
     Map<SiteId, Double> shares(SiteWeighting weighting) {
         return inStage(shares(weighting, this::isActive));

@@ -117,9 +117,14 @@ public final class MaskLibrary {
 
     /** Loads a site's masks before an offset, unless they are already loaded. Later records are not read. */
     public void readUpTo(SiteId site, long end, RunLog log) {
-        if (end(site) < end) {
+        if (end(site) < end && !of(site).isErased) {
             log.masks(site, end, this::add);
         }
+    }
+
+    /** Makes a site one without masks, whatever the journal says. Call it before adding any of them. */
+    public void erase(SiteId site) {
+        of(site).isErased = true;
     }
 
     /** Returns the number of distinct mask ids that a site has shared. */
@@ -139,7 +144,7 @@ public final class MaskLibrary {
      */
     public void freeze(SiteId site, long end) {
         SiteMasks masks = of(site);
-        if (masks.frozenAt == end) {
+        if (masks.frozenAt == end || masks.isErased) {
             return;
         }
         int[] inUse = new int[masks.distinct];
@@ -159,8 +164,8 @@ public final class MaskLibrary {
             throw new CodedException(
                     ErrorCode.CHECKSUM_MISMATCH,
                     "The masks that site " + site
-                            + " joined with cannot be found. List the site in --sites, and restore"
-                            + " its mask topic if that was deleted; nothing was changed.");
+                            + " joined with cannot be found. List the site in --sites. If its mask topic was deleted, restore"
+                            + " that, or remove the site with ./asyndgan erase; nothing was changed.");
         }
         masks.inUse = Arrays.copyOf(inUse, count);
         masks.frozenAt = end;
@@ -186,7 +191,7 @@ public final class MaskLibrary {
 
     /** Returns how many of a member's patients have a class, by its own report. */
     public PatientCount patients(SiteId site, int classIndex) {
-        List<PatientCount> counts = header(of(site).inUse[0]).patients();
+        List<PatientCount> counts = of(site).isErased ? List.of() : header(of(site).inUse[0]).patients();
         return classIndex < counts.size() ? counts.get(classIndex) : PatientCount.NONE;
     }
 
@@ -352,6 +357,7 @@ public final class MaskLibrary {
         int size;
         int distinct;
         boolean hasBodies;
+        boolean isErased;
         long end;
         long frozenAt = -1;
         long pass = -1;

@@ -45,7 +45,10 @@ public record Topics(String federation, RunSettings run) {
         return new Topic<>(TopicKind.RUNS.stem(federation), TopicKind.RUNS, new RunCodec());
     }
 
-    /** Returns the revocation topic. A record revokes the site named by its key; a tombstone readmits that site. */
+    /**
+     * Returns the revocation topic. A record revokes the site named by its key; a tombstone readmits that site. A record
+     * with the key {@code S.R} says that site S is erased from run R.
+     */
     public static Topic<SiteId> revoked(String federation) {
         return new Topic<>(TopicKind.REVOKED.stem(federation), TopicKind.REVOKED, new RevocationCodec());
     }

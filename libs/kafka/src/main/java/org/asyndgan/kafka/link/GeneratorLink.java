@@ -1,5 +1,6 @@
 package org.asyndgan.kafka.link;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     private final Topics topics;
     private final Topic<SiteId> revoked;
     private final List<SiteId> sites;
+    private final Set<SiteId> erased;
 
     /** The sites' topics that are not muted, by name. */
     private final Map<String, Input> inputs = new HashMap<>();
@@ -63,9 +65,15 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
 
     /** Connects to the topics of all current and former sites of the run, as passed to {@link RunAdmin#open}. */
     public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
+        this(link, run, sites, Set.of());
+    }
+
+    /** Connects to the topics of the sites that are not {@linkplain SiteErasure erased}. */
+    public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> all, Set<SiteId> erased) {
         this.topics = link.topics(run);
         this.revoked = Topics.revoked(link.federation());
-        this.sites = List.copyOf(sites);
+        this.sites = all.stream().filter(site -> !erased.contains(site)).toList();
+        this.erased = Set.copyOf(erased);
         List<TopicPartition> written = new ArrayList<>(List.of(topics.journal().partition()));
         for (SiteId site : sites) {
             written.add(topics.synthetic(site).partition());
@@ -138,7 +146,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     }
 
     private void requireNamed(SiteId site) {
-        if (!sites.contains(site)) {
+        if (!sites.contains(site) && !erased.contains(site)) {
             throw new TransportException(
                     ErrorCode.SITE_NOT_NAMED,
                     "Site " + site + " has taken part in run " + topics.run().name() + ", but --sites lists only "
@@ -236,6 +244,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     }
 
     private int lastSampleIndex() {
+        scanner.require(topics.samples());
         long end = scanner.end(topics.samples());
         return (end == 0 ? Optional.<ConsumerRecord<String, byte[]>>empty() : scanner.at(topics.samples(), end - 1))
                 .flatMap(record ->
@@ -243,6 +252,11 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
                 .filter(sample -> sample.origin().revision() == revision)
                 .map(SyntheticSample::index)
                 .orElse(0);
+    }
+
+    @Override
+    public Set<SiteId> erased() {
+        return erased;
     }
 
     /** Returns the run's log, whose replay fails with ADG-127 at a site that this link was not given. */

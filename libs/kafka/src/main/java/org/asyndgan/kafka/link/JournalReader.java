@@ -138,7 +138,9 @@ public final class JournalReader implements RunLog, AutoCloseable {
 
     @Override
     public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer) {
-        scanReadable(topics.gradients(site), end, (read, offset) -> consumer.accept(read.answer(), offset));
+        if (sites.exists(topics.gradients(site))) {
+            scanReadable(topics.gradients(site), end, (read, offset) -> consumer.accept(read.answer(), offset));
+        }
     }
 
     private <T> void scanReadable(Topic<T> topic, long end, ObjLongConsumer<T> consumer) {

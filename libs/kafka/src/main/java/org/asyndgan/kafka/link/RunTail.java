@@ -1,5 +1,8 @@
 package org.asyndgan.kafka.link;
 
+import org.asyndgan.protocol.LogLostException;
+import org.asyndgan.kafka.TransportException;
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,13 +98,23 @@ public final class RunTail<T> implements AutoCloseable {
     public List<Entry<T>> pollEntries() {
         List<Entry<T>> entries = new ArrayList<>();
         for (int i = 0; i < MAX_POLLED; i++) {
-            var next = reader.poll(i == 0 ? LogReader.MOMENT : Duration.ZERO);
+            var next = next(i == 0 ? LogReader.MOMENT : Duration.ZERO);
             if (next.isEmpty()) {
                 break;
             }
             decode(next.get()).ifPresent(entries::add);
         }
         return entries;
+    }
+
+    /** An erasure empties topics. The error is retriable, so a worker forgets what it has read and starts again. */
+    private Optional<ConsumerRecord<String, byte[]>> next(Duration wait) {
+        try {
+            return reader.poll(wait);
+        } catch (LogLostException e) {
+            throw new TransportException(
+                    ErrorCode.BROKER_FAILED, "A topic of the run was emptied, so it has to be read again.", e);
+        }
     }
 
     /** Passes all existing values that have not been delivered yet to the consumer. Requires a tail of one topic. */

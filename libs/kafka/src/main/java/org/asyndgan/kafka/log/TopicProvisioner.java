@@ -1,5 +1,7 @@
 package org.asyndgan.kafka.log;
 
+import java.util.function.Predicate;
+import java.util.Collections;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.codec.Topic;
 
 /**
- * Creates topics and checks existing ones. Replication is the brokers' default.
+ * Creates, checks and deletes topics. Replication is the brokers' default.
  *
  * <p>All methods throw {@link TransportException} if the brokers are unreachable or reject a request.
  */
@@ -65,6 +67,14 @@ public final class TopicProvisioner implements AutoCloseable {
         check(List.copyOf(topics));
     }
 
+    /** Deletes those of the topics that exist, and waits until the brokers no longer list them. */
+    public void delete(Collection<? extends Topic<?>> topics) {
+        List<String> names =
+                topics.stream().map(Topic::name).filter(existing()::contains).toList();
+        Faults.await(admin.deleteTopics(names).all(), broker, "deleting topics " + names);
+        awaitListing(listed -> Collections.disjoint(listed, names));
+    }
+
     @Override
     public void close() {
         admin.close(Duration.ofSeconds(1));
@@ -97,9 +107,13 @@ public final class TopicProvisioner implements AutoCloseable {
                 }
             }
         });
-        // The controller responds before the brokers have the metadata of a new topic.
+        awaitListing(listed -> listed.containsAll(answers.keySet()));
+    }
+
+    /** The controller responds before the brokers have the new metadata. */
+    private void awaitListing(Predicate<Set<String>> isCurrent) {
         long deadline = System.nanoTime() + broker.timeout().toNanos();
-        while (!existing().containsAll(answers.keySet()) && System.nanoTime() - deadline < 0) {
+        while (!isCurrent.test(existing()) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
         }
     }

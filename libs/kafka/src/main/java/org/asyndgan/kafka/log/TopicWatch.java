@@ -87,8 +87,9 @@ public final class TopicWatch implements AutoCloseable {
         return new TransportException(
                 ErrorCode.TOPIC_MISSING,
                 "Topic " + topic
-                        + " was deleted, or never belonged to the run. If its name is right, its records are lost"
-                        + " and the run cannot continue: export the generator and start a run with --initial-weights.",
+                        + " was deleted, or never belonged to the run. If it is a site's topic, that site cannot take part"
+ + " any longer, and the centre continues without it after ./asyndgan erase. Otherwise export the"
+ + " generator and start a run with --initial-weights.",
                 null);
     }
 

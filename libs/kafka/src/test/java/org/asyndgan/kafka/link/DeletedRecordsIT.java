@@ -106,8 +106,9 @@ class DeletedRecordsIT {
         SiteLink site = run.site(MERCY);
         Topic<?> topic = run.topics.synthetic(MERCY);
         String message = "Topic " + topic
-                + " was deleted, or never belonged to the run. If its name is right, its records are lost"
-                + " and the run cannot continue: export the generator and start a run with --initial-weights. (ADG-106)";
+                + " was deleted, or never belonged to the run. If it is a site's topic, that site cannot take part"
+ + " any longer, and the centre continues without it after ./asyndgan erase. Otherwise export the"
+ + " generator and start a run with --initial-weights. (ADG-106)";
 
         run.deleteTopic(topic);
 

@@ -41,6 +41,7 @@ public final class MemoryLog {
     private final MemoryTopic<FoldRecord> journal = new MemoryTopic<>();
     private final MemoryTopic<SyntheticSample> samples = new MemoryTopic<>();
     private final Map<SiteId, SiteTopics> sites = new TreeMap<>();
+    private final Set<SiteId> erased = new HashSet<>();
 
     /** Creates a log. {@code writer} runs each write of a step, answer or samples and may throw to simulate a crash. */
     public MemoryLog(Executor writer) {
@@ -57,6 +58,12 @@ public final class MemoryLog {
 
     public SiteTopics of(SiteId site) {
         return sites.computeIfAbsent(site, first -> new SiteTopics());
+    }
+
+    /** Deletes a site's topics. Generators that are opened afterwards know that, and ignore what it writes later. */
+    public void erase(SiteId site) {
+        sites.remove(site);
+        erased.add(site);
     }
 
     /** Counts the masks, batches and gradients written so far, by site name. */
@@ -101,6 +108,12 @@ public final class MemoryLog {
 
         private GeneratorEnd(IntSupplier limit) {
             this.limit = limit;
+            erased.forEach(site -> List.of(Source.values()).forEach(source -> mute(site, source)));
+        }
+
+        @Override
+        public Set<SiteId> erased() {
+            return Set.copyOf(erased);
         }
 
         @Override

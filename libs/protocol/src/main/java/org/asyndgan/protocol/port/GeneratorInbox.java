@@ -1,5 +1,6 @@
 package org.asyndgan.protocol.port;
 
+import java.util.Set;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.asyndgan.protocol.SiteId;
@@ -25,6 +26,9 @@ public interface GeneratorInbox {
 
     /** Stops delivery from one topic, including prefetched records. Safe to call at any time, even from a callback. */
     void mute(SiteId site, Arrival.Source source);
+
+    /** The sites whose topics are gone, and from which nothing is delivered. They stay the same for this inbox. */
+    Set<SiteId> erased();
 
     /** Returns read access to the records of the past, for recovery. */
     RunLog log();

@@ -1,5 +1,6 @@
 package org.asyndgan.runtime.checkpoint;
 
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +56,33 @@ public final class SnapshotFolder implements SnapshotStore {
                     null);
         }
         return latest;
+    }
+
+    /**
+     * Replaces the content of every snapshot in a folder, keeping its step, identity and owner. Damaged and unfinished
+     * ones are deleted. No worker may be using the folder.
+     *
+     * @return the number of snapshots rewritten
+     */
+    public static <S> int rewriteAll(Path folder, Class<S> state, UnaryOperator<Snapshot<S>> change) throws IOException {
+        AtomicFile.removeUnfinished(folder);
+        int count = 0;
+        for (Path path : latestFirst(folder)) {
+            // Unlike damage, a lack of permission is no reason to delete a snapshot.
+            Files.newInputStream(path).close();
+            Optional<SnapshotFile> file = open(path, warning -> {});
+            if (file.isEmpty()) {
+                Files.delete(path);
+                continue;
+            }
+            Snapshot<S> changed = change.apply(file.get().read(state));
+            AtomicFile.write(path, written -> {
+                SnapshotFile.write(written, file.get().step(), file.get().identity(), changed);
+                Files.setOwner(written, Files.getOwner(path));
+            });
+            count++;
+        }
+        return count;
     }
 
     @Override

@@ -18,7 +18,7 @@ public record WorkerProperties(
                                 + " latest run.")
                 @Nullable
                 String run,
-        @Flag(label = "DIR", value = "Folder for snapshots and results, with one subfolder per run.")
+        @Flag(label = "DIR", value = "Folder for snapshots and other state, with one subfolder per run.")
                 @Bindable(defaultValue = WorkerProperties.DEFAULT_STATE)
                 String state,
         @Flag("Number of compute threads; 0 uses OMP_NUM_THREADS or all processors. A replay needs the same number.")

@@ -237,6 +237,20 @@ public record RunFolder(Path path) {
                 .orElseGet(() -> (Files.exists(run.settings()) ? run.stateOf(role) : given).resolve(name));
     }
 
+    /** The folder in which the generator keeps this run's results. Unlike {@link #state}, it must not be deleted. */
+    public Path results() {
+        return path.resolve("results").resolve(run().name());
+    }
+
+    /** Finds one of the generator's results, given the file itself, a folder that holds it, or the folder of a run. */
+    public static Path findResult(Path given, String name) {
+        if (!Files.isDirectory(given)) {
+            return given;
+        }
+        RunFolder run = new RunFolder(given.toAbsolutePath().normalize());
+        return (Files.exists(run.settings()) ? run.results() : given).resolve(name);
+    }
+
     public Path data() {
         return path.resolve("data");
     }

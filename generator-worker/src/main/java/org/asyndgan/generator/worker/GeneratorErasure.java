@@ -1,0 +1,185 @@
+package org.asyndgan.generator.worker;
+
+import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.Member;
+import org.asyndgan.kafka.Resources;
+import org.asyndgan.kafka.link.RunCatalog;
+import org.asyndgan.kafka.link.SiteErasure;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStatus;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
+
+/**
+ * Removes what the centre holds of a site, from the topics and from the generator's state folder.
+ *
+ * <p>A running generator saves a snapshot and closes the run meanwhile, which also frees the masks in its memory and in its
+ * temporary file. It then recovers without the site and plans the data set again, so no step is lost.
+ */
+public final class GeneratorErasure {
+
+    private static final String REMAINS =
+            """
+            What cannot be removed:
+              - The generator's weights keep what they have learnt from the site. Only a new run without it excludes that.
+              - Copies of a data set, and networks trained on it: exported folders, and the trainer's state folder.
+              - Backups of the brokers and of the state folder. Delete those yourself.
+              - Previews in the memory of a running live page. Restart it.
+              - The site's name, number of images, losses and gradient norms in the journal, events and logs.
+            The brokers remove the files of deleted topics after file.delete.delay.ms, by default one minute.
+            Steps that used the site can no longer be replayed, so the run now depends on its snapshots. Back them up again.
+            The site can still join other runs. To prevent that, use provision --revoke.""";
+
+    private final LinkSettings link;
+    private final Path states;
+    private final SiteId site;
+    private final Consumer<String> lines;
+
+    /**
+     * Prepares an erasure.
+     *
+     * @param link with the operator's permissions
+     * @param states the generator's {@code --state}, with one subfolder per run
+     * @param lines receives the report
+     */
+    public GeneratorErasure(LinkSettings link, Path states, SiteId site, Consumer<String> lines) {
+        this.link = link;
+        this.states = states.toAbsolutePath();
+        this.site = site;
+        this.lines = lines;
+    }
+
+    /**
+     * Erases the site from the named run, or else from all runs. Repeating the call completes an interrupted one.
+     *
+     * @throws CodedException ADG-356 if no such run has the site, or the state folder is missing or cannot be changed
+     */
+    public void eraseFrom(Optional<String> name) {
+        if (!Files.isDirectory(states)) {
+            throw new CodedException(
+                    ErrorCode.ERASURE_INCOMPLETE,
+                    "There is no state folder " + states + ", so nothing was erased. Run this command on the"
+                            + " generator's machine, with its --state.");
+        }
+        int erased = 0;
+        try (RunCatalog catalog = new RunCatalog(link)) {
+            for (RunStatus run : name.isPresent() ? List.of(catalog.require(name)) : catalog.runs()) {
+                erased += eraseFrom(run.settings()) ? 1 : 0;
+            }
+        }
+        if (erased == 0) {
+            throw new CodedException(
+                    ErrorCode.ERASURE_INCOMPLETE,
+                    "Site " + site + " has no part in " + name.map(run -> "run " + run).orElse("any run")
+                            + " of federation " + link.federation() + ", so nothing was erased. Check its name.");
+        }
+        REMAINS.lines().forEach(lines);
+    }
+
+    /** Returns whether the run had the site. */
+    private boolean eraseFrom(RunSettings run) {
+        Path state = states.resolve(run.name()).resolve(GeneratorWorker.NAME);
+        try (Resources resources = new Resources()) {
+            SiteErasure topics = resources.add(new SiteErasure(link, run));
+            if (!topics.marked().contains(site) && !topics.involves(site) && !membersIn(state, run).containsKey(site)) {
+                return false;
+            }
+            lines.accept("Run " + run.name() + ":");
+            if (Files.isDirectory(state)) {
+                resources.add(new StateLock(state)).takeOver(() -> note("Waiting for the generator to save its state."));
+            }
+            // The mark comes first, because a generator can only restore the changed snapshots if it knows why.
+            topics.mark(site);
+            eraseSamples(run, topics);
+            topics.deleteRecords(site);
+            note("Deleted the masks, manifests, batches, answers, events, dead letters and previews of " + site + ".");
+            eraseSnapshots(state);
+            return true;
+        }
+    }
+
+    private void eraseSamples(RunSettings run, SiteErasure topics) {
+        if (!topics.isInSamples(site)) {
+            return;
+        }
+        // The run may have finished while this command was waiting.
+        try (RunCatalog catalog = new RunCatalog(link)) {
+            if (!catalog.isFinished(run.name())) {
+                topics.deleteSamples();
+                note("Deleted the samples published so far. The generator publishes the data set without the site.");
+                return;
+            }
+        }
+        if (run.generator().realMasks()) {
+            topics.deleteSamples();
+            note("Deleted the published data set, which had the site's real masks. The generator file remains, with"
+                    + " the site's style. Start the generator once more to make both again without the site.");
+        } else {
+            note("The published data set and the generator file remain. They have the site's style, and new masks"
+                    + " that were built from its real ones. To replace both, move the file away and start the generator.");
+        }
+    }
+
+    private void eraseSnapshots(Path state) {
+        if (!Files.isDirectory(state)) {
+            note("There is no folder " + state + ". If the generator keeps its state elsewhere, repeat this command there.");
+            return;
+        }
+        try {
+            int count = SnapshotFolder.rewriteAll(
+                    state, CentralGenerator.Saved.class, snapshot -> CentralGenerator.without(Set.of(site), snapshot));
+            note("Removed its buffered answers and its style from the snapshots in " + state + " (" + count + ").");
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.ERASURE_INCOMPLETE,
+                    "The snapshots in " + state + " still hold answers of site " + site + ": " + FileErrors.reason(e)
+                            + ". Free up space or fix the permissions, and repeat the command.",
+                    e);
+        }
+    }
+
+    private void note(String line) {
+        lines.accept("  " + line);
+    }
+
+    /**
+     * Returns the sites that a generator has to do without: those that were erased, and those whose topics someone has
+     * deleted after they had withdrawn, or had been excluded or listed in {@code without}. The loss of any other site's
+     * topic may be an accident, so it stays an error.
+     */
+    static Set<SiteId> erasedSites(LinkSettings link, RunSettings run, Path state, Set<SiteId> without) {
+        Map<SiteId, Member> members = membersIn(state, run);
+        try (SiteErasure topics = new SiteErasure(link, run)) {
+            Set<SiteId> erased = new TreeSet<>(topics.marked());
+            for (SiteId site : topics.lackingTopics(members.keySet())) {
+                if (without.contains(site) || (members.containsKey(site) && !members.get(site).status().allowsUse())) {
+                    erased.add(site);
+                } else if (members.containsKey(site) && !erased.contains(site)) {
+                    // Its topics must not be created again, as those of a new site would be.
+                    topics.requireTopics(site);
+                }
+            }
+            return erased;
+        }
+    }
+
+    private static Map<SiteId, Member> membersIn(Path state, RunSettings run) {
+        return SnapshotFolder.latestIn(state, warning -> {})
+                .filter(file -> file.identity().run().equals(run))
+                .map(file -> file.read(CentralGenerator.Saved.class).state().run().members())
+                .orElse(Map.of());
+    }
+}

@@ -1,0 +1,50 @@
+package org.asyndgan.cli;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.generator.worker.GeneratorErasure;
+import org.asyndgan.protocol.SiteId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan erase}: removes what the centre holds of a site. */
+@Command(
+        name = "erase",
+        description = {
+            "Deletes a site's masks, answers and previews from the topics and from the generator's snapshots, for good.",
+            "Run it on the generator's machine, with the operator's kit. A running generator pauses briefly and continues"
+                    + " without the site. The command ends by listing what it cannot remove."
+        },
+        footer = "  ./asyndgan erase --site mercy --kit federation/operator")
+@MainOptions({"--site", "--kit", "--run", "--state"})
+public final class EraseCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--site", required = true, paramLabel = "SITE", description = "The site to erase.")
+    private String site;
+
+    @Option(names = "--run", paramLabel = "NAME", description = "Erases it from this run only. Default: all runs.")
+    private String run;
+
+    @Option(
+            names = "--state",
+            paramLabel = "DIR",
+            description = "The generator's state folder. Default: ASYNDGAN_STATE, or else state.")
+    private Path state = WorkerFlags.defaultState();
+
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.ofLink();
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        new GeneratorErasure(flags.link(), state, new SiteId(site), spec.commandLine().getOut()::println)
+                .eraseFrom(Optional.ofNullable(run));
+    }
+}
