@@ -230,7 +230,8 @@ public final class GeneratorLoop {
     }
 
     private static boolean excludesASite(FoldStep step) {
-        return step.record().members().stream().anyMatch(change -> !change.status().allowsUse());
+        return step.record().members().stream()
+                .anyMatch(change -> !change.status().allowsUse());
     }
 
     /**
@@ -306,7 +307,8 @@ public final class GeneratorLoop {
         timeouts = new AnswerTimeouts(
                 generator.run().deadline(), now(), generator.version().step() > 0);
         observer.started(generator, replayed);
-        planner.nextRevision((member, change) -> generator.isErased(change.site())).ifPresent(this::commit);
+        planner.nextRevision((member, change) -> generator.isErased(change.site()))
+                .ifPresent(this::commit);
     }
 
     private long restore(Snapshot<CentralGenerator.Saved> snapshot) {
@@ -323,8 +325,7 @@ public final class GeneratorLoop {
     private void repeat(FoldRecord record) {
         record.members().forEach(change -> readMasksIfMuted(change.site(), change.masksEnd()));
         isBitExact &= generator.canReproduce(record);
-        long checksum =
-                generator.apply(generator.read(record, log)).checksum();
+        long checksum = generator.apply(generator.read(record, log)).checksum();
         if (isBitExact && checksum != record.checksum()) {
             requireSameBeginning(generator, record);
             throw new CodedException(
@@ -410,7 +411,9 @@ public final class GeneratorLoop {
 
     /** Returns the generator of the data set, once this or an earlier process has {@linkplain #publishSamples published} it. */
     public GeneratorFile generatorFile() {
-        return published.orElseGet(() -> new SyntheticDataset(generator, datasets)).file();
+        return published
+                .orElseGet(() -> new SyntheticDataset(generator, datasets))
+                .file();
     }
 
     private boolean publishUnlessRevised(List<SyntheticSample> samples) {

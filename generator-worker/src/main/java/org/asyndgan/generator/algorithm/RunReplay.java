@@ -7,7 +7,6 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.generator.algorithm.folding.FoldStep;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.port.RunLog;

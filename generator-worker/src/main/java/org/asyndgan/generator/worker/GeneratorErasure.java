@@ -1,9 +1,9 @@
 package org.asyndgan.generator.worker;
 
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,8 +83,9 @@ public final class GeneratorErasure {
         if (erased == 0) {
             throw new CodedException(
                     ErrorCode.ERASURE_INCOMPLETE,
-                    "Site " + site + " has no part in " + name.map(run -> "run " + run).orElse("any run")
-                            + " of federation " + link.federation() + ", so nothing was erased. Check its name.");
+                    "Site " + site + " has no part in "
+                            + name.map(run -> "run " + run).orElse("any run") + " of federation " + link.federation()
+                            + ", so nothing was erased. Check its name.");
         }
         REMAINS.lines().forEach(lines);
     }
@@ -94,12 +95,16 @@ public final class GeneratorErasure {
         Path state = states.resolve(run.name()).resolve(GeneratorWorker.NAME);
         try (Resources resources = new Resources()) {
             SiteErasure topics = resources.add(new SiteErasure(link, run));
-            if (!topics.marked().contains(site) && !topics.involves(site) && !membersIn(state, run).containsKey(site)) {
+            if (!topics.marked().contains(site)
+                    && !topics.involves(site)
+                    && !membersIn(state, run).containsKey(site)) {
                 return false;
             }
             lines.accept("Run " + run.name() + ":");
             if (Files.isDirectory(state)) {
-                resources.add(new StateLock(state)).takeOver(() -> note("Waiting for the generator to save its state."));
+                resources
+                        .add(new StateLock(state))
+                        .takeOver(() -> note("Waiting for the generator to save its state."));
             }
             // The mark comes first, because a generator can only restore the changed snapshots if it knows why.
             topics.mark(site);
@@ -128,14 +133,16 @@ public final class GeneratorErasure {
             note("Deleted the published data set, which had the site's real masks. The generator file remains, with"
                     + " the site's style. Start the generator once more to make both again without the site.");
         } else {
-            note("The published data set and the generator file remain. They have the site's style, and new masks"
-                    + " that were built from its real ones. To replace both, move the file away and start the generator.");
+            note(
+                    "The published data set and the generator file remain. They have the site's style, and new masks"
+                            + " that were built from its real ones. To replace both, move the file away and start the generator.");
         }
     }
 
     private void eraseSnapshots(Path state) {
         if (!Files.isDirectory(state)) {
-            note("There is no folder " + state + ". If the generator keeps its state elsewhere, repeat this command there.");
+            note("There is no folder " + state
+                    + ". If the generator keeps its state elsewhere, repeat this command there.");
             return;
         }
         try {
@@ -165,7 +172,9 @@ public final class GeneratorErasure {
         try (SiteErasure topics = new SiteErasure(link, run)) {
             Set<SiteId> erased = new TreeSet<>(topics.marked());
             for (SiteId site : topics.lackingTopics(members.keySet())) {
-                if (without.contains(site) || (members.containsKey(site) && !members.get(site).status().allowsUse())) {
+                if (without.contains(site)
+                        || (members.containsKey(site)
+                                && !members.get(site).status().allowsUse())) {
                     erased.add(site);
                 } else if (members.containsKey(site) && !erased.contains(site)) {
                     // Its topics must not be created again, as those of a new site would be.
@@ -179,7 +188,8 @@ public final class GeneratorErasure {
     private static Map<SiteId, Member> membersIn(Path state, RunSettings run) {
         return SnapshotFolder.latestIn(state, warning -> {})
                 .filter(file -> file.identity().run().equals(run))
-                .map(file -> file.read(CentralGenerator.Saved.class).state().run().members())
+                .map(file ->
+                        file.read(CentralGenerator.Saved.class).state().run().members())
                 .orElse(Map.of());
     }
 }

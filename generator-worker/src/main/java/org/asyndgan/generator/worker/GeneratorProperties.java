@@ -1,12 +1,12 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.runtime.setting.SettingsException;
-import java.nio.file.Path;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
+import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.runtime.setting.Flag;
+import org.asyndgan.runtime.setting.SettingsException;
 
 /** Settings local to the generator. They are not published to the sites. */
 @Introspected
@@ -24,11 +24,12 @@ public record GeneratorProperties(
                 @Nullable
                 String initialWeights,
         @Flag(
-                label = "DIR",
-                value = "Folder for the generator file, with one subfolder per run. Must be outside the state folder."
-                        + " Default: results, beside the state folder.")
-        @Nullable
-        String results) {
+                        label = "DIR",
+                        value =
+                                "Folder for the generator file, with one subfolder per run. Must be outside the state folder."
+                                        + " Default: results, beside the state folder.")
+                @Nullable
+                String results) {
 
     static final String PREFIX = "asyndgan.generator";
 

@@ -1,11 +1,11 @@
 package org.asyndgan.generator.worker;
 
-import java.util.Set;
 import jakarta.inject.Singleton;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;

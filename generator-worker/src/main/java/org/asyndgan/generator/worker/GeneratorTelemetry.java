@@ -1,10 +1,10 @@
 package org.asyndgan.generator.worker;
 
-import java.nio.file.Path;
 import static org.asyndgan.runtime.telemetry.EventType.debug;
 import static org.asyndgan.runtime.telemetry.EventType.info;
 import static org.asyndgan.runtime.telemetry.EventType.warn;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

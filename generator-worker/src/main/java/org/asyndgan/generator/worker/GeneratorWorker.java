@@ -1,29 +1,29 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.kafka.link.SiteErasure;
-import org.asyndgan.kafka.TransportException;
-import org.asyndgan.base.FileErrors;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
-import java.nio.file.Files;
-import java.nio.file.AccessDeniedException;
-import java.io.IOException;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
+import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.LossyOutbox;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
+import org.asyndgan.kafka.link.SiteErasure;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.Preview;
@@ -104,7 +104,10 @@ public final class GeneratorWorker implements WorkerRole {
             requireSites(run);
             requireWritableResults(run);
             GeneratorMemory.ofTraining(run, sites.size()).require();
-            RunAdmin.open(link, run, sites.stream().filter(site -> !erased.contains(site)).toList());
+            RunAdmin.open(
+                    link,
+                    run,
+                    sites.stream().filter(site -> !erased.contains(site)).toList());
             isAnnounced = true;
         }
     }

@@ -1,6 +1,5 @@
 package org.asyndgan.generator.algorithm;
 
-import org.asyndgan.protocol.GeneratorVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -25,6 +24,7 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Rejection;
@@ -256,7 +256,8 @@ class DraftSimulation {
         assertThat(log.of(dark.id).batches.all()).isEmpty();
         assertThat(generator.snapshot(0).tensors().keySet()).noneMatch(name -> name.contains("dark"));
         assertThat(loop.publishSamples()).isTrue();
-        assertThat(log.samples().all()).hasSize(4).allMatch(sample -> sample.labels().equals(MASK));
+        assertThat(log.samples().all()).hasSize(4).allMatch(sample -> sample.labels()
+                .equals(MASK));
         assertThat(loop.generatorFile().styles()).containsExactly(generator.style(bright.id));
     }
 

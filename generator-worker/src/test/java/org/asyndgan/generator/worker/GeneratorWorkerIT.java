@@ -1,10 +1,5 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
-import org.asyndgan.kafka.log.TopicProvisioner;
-import org.asyndgan.base.FolderTree;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,8 +8,10 @@ import io.micronaut.context.annotation.Context;
 import io.micronaut.health.HealthStatus;
 import io.micronaut.management.health.indicator.HealthResult;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,12 +25,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.kafka.BrokerSettings;
 import org.asyndgan.kafka.RegistrySettings;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.kafka.log.TopicProvisioner;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -186,7 +186,9 @@ class GeneratorWorkerIT {
         second.stop();
         mercy.holdAt = Long.MAX_VALUE;
         ends(generator("one", Map.of(SITES, "mercy,gone"), Map.of()), Worker.DONE);
-        assertThat(samples()).hasSize(4).allMatch(sample -> sample.origin().withdrawals().size() == 1);
+        assertThat(samples())
+                .hasSize(4)
+                .allMatch(sample -> sample.origin().withdrawals().size() == 1);
     }
 
     @Test
@@ -203,8 +205,11 @@ class GeneratorWorkerIT {
 
         ends(generator("one", Map.of(), Map.of()), Worker.DONE);
         erasure.eraseFrom(Optional.of("one"));
-        assertThat(samples()).hasSize(4).allMatch(sample -> sample.origin().withdrawals().size() == 1);
-        assertThat(GeneratorFile.read(results.resolve("one/generator.safetensors")).styles())
+        assertThat(samples())
+                .hasSize(4)
+                .allMatch(sample -> sample.origin().withdrawals().size() == 1);
+        assertThat(GeneratorFile.read(results.resolve("one/generator.safetensors"))
+                        .styles())
                 .extracting(style -> style.site().slug())
                 .containsExactly("mercy");
         assertThatThrownBy(() ->

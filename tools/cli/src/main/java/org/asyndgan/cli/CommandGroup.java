@@ -34,7 +34,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(LiveCommand.class, "serve a run's dashboard"),
                             new Entry(ReplayCommand.class, "verify a run from its log"),
                             new Entry(DeadLettersCommand.class, "list rejected records"),
-new Entry(EraseCommand.class, "delete what it holds of a site"))),
+                            new Entry(EraseCommand.class, "delete what it holds of a site"))),
             new CommandGroup(
                     "Tools",
                     List.of(

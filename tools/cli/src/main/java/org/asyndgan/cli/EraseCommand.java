@@ -44,7 +44,11 @@ public final class EraseCommand implements Runnable {
     @Override
     public void run() {
         LogFile.anywhere();
-        new GeneratorErasure(flags.link(), state, new SiteId(site), spec.commandLine().getOut()::println)
+        new GeneratorErasure(
+                        flags.link(),
+                        state,
+                        new SiteId(site),
+                        spec.commandLine().getOut()::println)
                 .eraseFrom(Optional.ofNullable(run));
     }
 }

@@ -40,8 +40,8 @@ public final class GenerateCommand implements Runnable {
             names = "--generator",
             required = true,
             paramLabel = "PATH",
-            description =
-                    "The folder of a demo or train run, or " + GeneratorFile.NAME + " from a generator's results folder.")
+            description = "The folder of a demo or train run, or " + GeneratorFile.NAME
+                    + " from a generator's results folder.")
     private Path generator;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "New folder for the data set.")

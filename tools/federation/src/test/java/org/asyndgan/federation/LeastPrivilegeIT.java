@@ -1,6 +1,5 @@
 package org.asyndgan.federation;
 
-import org.asyndgan.kafka.link.SiteErasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -63,6 +62,7 @@ import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
+import org.asyndgan.kafka.link.SiteErasure;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.TopicProvisioner;
@@ -293,7 +293,8 @@ class LeastPrivilegeIT {
             assertThat(byGenerator.marked()).containsExactly(OTHER);
             assertThat(byGenerator.lackingTopics(List.of(OTHER, CHARITE))).containsExactly(OTHER);
             assertThat(byGenerator.awaitsSamples()).isTrue();
-            assertThatThrownBy(() -> new SiteLink(link(OTHER.slug()), run, OTHER)).hasMessageContaining("ADG-106");
+            assertThatThrownBy(() -> new SiteLink(link(OTHER.slug()), run, OTHER))
+                    .hasMessageContaining("ADG-106");
         }
     }
 

@@ -1,8 +1,5 @@
 package org.asyndgan.generator.algorithm.folding;
 
-import org.asyndgan.protocol.port.RunLog;
-import org.asyndgan.protocol.LogLostException;
-import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +9,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
@@ -40,12 +38,14 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.WeightsOrigin;
+import org.asyndgan.protocol.port.RunLog;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 
@@ -393,7 +393,10 @@ public final class CentralGenerator implements AutoCloseable {
                 state,
                 ofAdversarial.state(),
                 ofDraft.map(Snapshot::state).orElse(null),
-                members().keySet().stream().filter(site -> !isErased(site)).map(this::style).toList(),
+                members().keySet().stream()
+                        .filter(site -> !isErased(site))
+                        .map(this::style)
+                        .toList(),
                 origin().orElse(null));
         return new Snapshot<>(saved, tensors);
     }

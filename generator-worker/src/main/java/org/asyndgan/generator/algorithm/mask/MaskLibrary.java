@@ -191,7 +191,8 @@ public final class MaskLibrary {
 
     /** Returns how many of a member's patients have a class, by its own report. */
     public PatientCount patients(SiteId site, int classIndex) {
-        List<PatientCount> counts = of(site).isErased ? List.of() : header(of(site).inUse[0]).patients();
+        List<PatientCount> counts =
+                of(site).isErased ? List.of() : header(of(site).inUse[0]).patients();
         return classIndex < counts.size() ? counts.get(classIndex) : PatientCount.NONE;
     }
 

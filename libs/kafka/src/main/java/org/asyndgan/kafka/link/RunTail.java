@@ -1,8 +1,5 @@
 package org.asyndgan.kafka.link;
 
-import org.asyndgan.protocol.LogLostException;
-import org.asyndgan.kafka.TransportException;
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,13 +13,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.Resources;
+import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.codec.SchemaRegistry;
 import org.asyndgan.kafka.codec.Topic;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.LogReader;
+import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;

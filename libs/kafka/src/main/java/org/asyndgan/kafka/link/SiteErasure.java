@@ -103,7 +103,8 @@ public final class SiteErasure implements AutoCloseable {
             return false;
         }
         int first = reader.at(topic, reader.start(topic))
-                .flatMap(record -> registry.read(topics.samples(), record.value()).valid())
+                .flatMap(record ->
+                        registry.read(topics.samples(), record.value()).valid())
                 .map(sample -> sample.origin().revision())
                 .orElse(0);
         // Without the journal, nothing shows that the site was left out.

@@ -1,7 +1,7 @@
 package org.asyndgan.protocol.port;
 
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.asyndgan.protocol.SiteId;
 

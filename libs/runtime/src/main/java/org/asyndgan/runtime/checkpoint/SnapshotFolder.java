@@ -1,6 +1,5 @@
 package org.asyndgan.runtime.checkpoint;
 
-import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.ErrorCode;
@@ -64,7 +64,8 @@ public final class SnapshotFolder implements SnapshotStore {
      *
      * @return the number of snapshots rewritten
      */
-    public static <S> int rewriteAll(Path folder, Class<S> state, UnaryOperator<Snapshot<S>> change) throws IOException {
+    public static <S> int rewriteAll(Path folder, Class<S> state, UnaryOperator<Snapshot<S>> change)
+            throws IOException {
         AtomicFile.removeUnfinished(folder);
         int count = 0;
         for (Path path : latestFirst(folder)) {

@@ -2,13 +2,18 @@ package org.asyndgan.lab.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
@@ -23,12 +28,16 @@ import picocli.CommandLine.Spec;
         name = "soak",
         description = {
             "Runs small training jobs through a real broker. Kills and restarts workers (SIGKILL, one in six SIGTERM)"
-                    + " and restarts the broker at random moments.",
-            "Exit code 0 means that no gradient was lost or applied twice, each run replays bit for bit, and the sync"
+                    + " and restarts the broker at random moments in every phase of a run.",
+            "Exit code 0 means that every phase had a kill, no gradient was lost or applied twice, each run replays bit for bit, and the sync"
                     + " run ends with the same weights as an uninterrupted run."
         },
-        footer = "  ./asyndgan soak --kills 10 --seed 7")
+        footer = "  ./asyndgan soak --kills 12 --seed 7")
 public final class SoakCommand implements Callable<Integer> {
+
+    private static final String ROW = "%-12s%8s%12s%8s%12s%8s%n";
+
+    private final List<TrialResult.Hit> hits = new ArrayList<>();
 
     @Spec
     private CommandSpec command;
@@ -56,10 +65,10 @@ public final class SoakCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (kills < Kill.MIN_COUNT * modes.size() || stepsPerKill < 1) {
+        if (kills < Phase.values().length * modes.size() || stepsPerKill < 1) {
             throw new ParameterException(
                     command.commandLine(),
-                    "A soak test needs at least " + Kill.MIN_COUNT + " kills per mode and 1 step per kill.");
+                    "A soak test needs at least " + Phase.values().length + " kills per mode and 1 step per kill.");
         }
         LogFile.anywhere();
         Path folder = runs.toAbsolutePath().resolve(RunFolder.freeName(runs, "soak-" + seed));
@@ -68,14 +77,15 @@ public final class SoakCommand implements Callable<Integer> {
         try (StopSignal stop = StopSignal.ofThisProcess();
                 LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
             SplittableRandom random = new SplittableRandom(seed);
-            int count = kills / modes.size();
-            long steps = count * stepsPerKill + Kill.QUIET_STEPS;
-            for (FoldMode mode : modes) {
-                TinyRun run = TinyRun.of(folder, mode.name().toLowerCase(Locale.ROOT), mode, steps, Map.of())
-                        .with("seed", seed);
-                held &= holds(stack, run, Kill.sample(random, count, steps), stop);
+            for (int i = 0; i < modes.size(); i++) {
+                int count = (kills + i) / modes.size();
+                FoldMode mode = modes.get(i);
+                TinyRun shortest = TinyRun.of(folder, mode.name().toLowerCase(Locale.ROOT), mode, 2, Map.of());
+                TinyRun run = Kill.withRoomFor(shortest.with("seed", seed), count, stepsPerKill);
+                held &= holds(stack, run, Kill.sample(random, count, run), stop);
             }
         }
+        held &= coversEveryPhase(hits);
         double minutes = (System.nanoTime() - start) / 6e10;
         System.out.printf(
                 Locale.ROOT,
@@ -86,8 +96,44 @@ public final class SoakCommand implements Callable<Integer> {
         return held ? 0 : 1;
     }
 
-    private static boolean holds(LocalStack stack, TinyRun run, List<Kill> plan, StopSignal stop) throws IOException {
+    /** Prints the kills by phase and by kind of victim, and returns whether every phase has had one. */
+    private static boolean coversEveryPhase(List<TrialResult.Hit> hits) {
+        List<String> kinds = List.of(ManagedWorkers.GENERATOR, "site", ManagedWorkers.SEGMENTER, Kill.BROKER);
+        System.out.printf(
+                ROW,
+                Stream.concat(Stream.of("kills in", "total"), kinds.stream()).toArray());
+        List<Phase> spared = new ArrayList<>();
+        for (Phase phase : Phase.values()) {
+            List<TrialResult.Hit> own =
+                    hits.stream().filter(hit -> hit.phase() == phase).toList();
+            printRow(phase.toString(), own, kinds);
+            if (own.isEmpty()) {
+                spared.add(phase);
+            }
+        }
+        printRow("all phases", hits, kinds);
+        System.out.println("By signal: "
+                + hits.stream()
+                        .collect(Collectors.groupingBy(TrialResult.Hit::signal, TreeMap::new, Collectors.counting())));
+        if (!spared.isEmpty()) {
+            System.out.println("NO KILL fell in " + spared + ".");
+        }
+        return spared.isEmpty();
+    }
+
+    private static void printRow(String name, List<TrialResult.Hit> hits, List<String> kinds) {
+        Stream<Long> byKind = kinds.stream()
+                .map(kind ->
+                        hits.stream().filter(hit -> hit.kind().equals(kind)).count());
+        System.out.printf(
+                ROW,
+                Stream.concat(Stream.of(name, Integer.toString(hits.size())), byKind)
+                        .toArray());
+    }
+
+    private boolean holds(LocalStack stack, TinyRun run, List<Kill> plan, StopSignal stop) throws IOException {
         TrialResult attacked = Trial.run(stack, run, plan, stop);
+        hits.addAll(attacked.kills());
         System.out.println(run.settings().name() + ": " + attacked);
         if (run.settings().mode() == FoldMode.ASYNC) {
             return attacked.hasPassed();

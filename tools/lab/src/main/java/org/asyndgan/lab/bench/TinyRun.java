@@ -17,13 +17,16 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param root folder for images and runs
  * @param properties worker properties, keyed by full name, such as {@code asyndgan.engine.backend}
+ * @param casesOfLargest the number of images at the last site; the first has 20
  */
-record TinyRun(Path root, RunSettings settings, Map<String, String> properties) {
+record TinyRun(Path root, RunSettings settings, Map<String, String> properties, int casesOfLargest) {
 
     /** JVM options for fast start-up, which dominates these workers' CPU time. */
     static final List<String> JAVA = List.of("-Xmx256m", "-Xms128m", "-XX:TieredStopAtLevel=1");
 
     static final List<String> SITES = List.of("east", "west");
+    static final String LARGEST_SITE = SITES.get(1);
+    static final String LARGEST_SITE_ROLE = "site-" + LARGEST_SITE;
     static final long SEGMENTATION_STEPS = 300;
 
     /** Long enough to be killed in, and with a baseline and one probe of the stopping rule. */
@@ -37,11 +40,16 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
                 .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
                 .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))
                 .with(Map.of("segmentation.width", 4, "segmentation.depth", 2));
-        return new TinyRun(root, settings, properties);
+        return new TinyRun(root, settings, properties, 40);
     }
 
     TinyRun with(String path, Object value) {
-        return new TinyRun(root, settings.with(path, value), properties);
+        return new TinyRun(root, settings.with(path, value), properties, casesOfLargest);
+    }
+
+    /** Gives the largest site so many masks that it shares them in several writes, between which it can be killed. */
+    TinyRun withManyMasks() {
+        return new TinyRun(root, settings, properties, 500);
     }
 
     Path runs() {
@@ -57,7 +65,7 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
     ManagedWorkers workers(LocalStack stack) {
         Path images = root.resolve("images");
         for (int i = 0; i < SITES.size(); i++) {
-            Squares.write(images.resolve(SITES.get(i)), 32, 20 * (i + 1), new SplittableRandom(i));
+            Squares.write(images.resolve(SITES.get(i)), 32, i == 0 ? 20 : casesOfLargest, new SplittableRandom(i));
         }
         ClassArchive.ofWorkers().make(); // these workers are restarted many times
         return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);

@@ -7,10 +7,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -19,13 +19,16 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.run.LocalReplay;
 import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.generator.algorithm.RunAudit;
+import org.asyndgan.kafka.Resources;
+import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.RunTail;
+import org.asyndgan.kafka.log.LogReader;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.protocol.EventData.Drafted;
-import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.EventData.Trained;
+import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.StopSignal;
 
 /** One run during which workers are killed, followed by an audit and a replay of its journal. */
@@ -42,40 +45,94 @@ final class Trial {
     private final ManagedWorkers workers;
     private final StopSignal stop;
     private final MemoryGrowth memory = new MemoryGrowth();
-    private final Map<String, Integer> kills = new TreeMap<>();
+    private final RunTail<Object> tail;
+    private final LogReader offsets;
+    private final List<TrialResult.Hit> hits = new ArrayList<>();
     private int missed;
-
-    /** The current step, counted as in {@link Kill#step}. */
+    private boolean hasBegun;
     private long step;
 
-    private Trial(LocalStack stack, TinyRun run, ManagedWorkers workers, StopSignal stop) {
+    /** The latest step that the trainer's current process has reported. */
+    private long unetStep;
+
+    private Instant trainerStart = Instant.MIN;
+
+    private Trial(LocalStack stack, TinyRun run, StopSignal stop, Resources resources) {
         this.stack = stack;
         this.run = run;
-        this.workers = workers;
         this.stop = stop;
+        this.workers = resources.add(run.workers(stack));
+        List<SiteId> sites = TinyRun.SITES.stream().map(SiteId::new).toList();
+        this.tail = resources.add(RunTail.all(workers.link(), run.settings(), sites));
+        this.offsets = resources.add(LogReader.scanning(workers.link().broker(), "trial"));
     }
 
     /** Runs a trial. Throws {@link CodedException} if a worker fails on its own, or the run stalls or is stopped. */
     static TrialResult run(LocalStack stack, TinyRun run, List<Kill> plan, StopSignal stop) throws IOException {
-        try (ManagedWorkers workers = run.workers(stack);
-                RunTail<RunEvent> events = workers.events()) {
-            Trial trial = new Trial(stack, run, workers, stop);
-            workers.startAll();
-            for (Kill kill : plan) {
-                trial.await(() -> trial.isDue(kill), events);
-                stop.await(kill.delay());
-                trial.strike(kill);
-            }
-            trial.await(() -> false, events);
+        try (Resources resources = new Resources()) {
+            Trial trial = new Trial(stack, run, stop, resources);
+            trial.workers.startAll();
+            plan.forEach(trial::carryOut);
+            trial.await(() -> false);
             return trial.result();
         }
     }
 
-    private boolean isDue(Kill kill) {
-        if (kill.step() == Kill.DENOISER && step == 0) {
-            return logOf(kill.victim()).contains(TRAINING);
+    private void carryOut(Kill kill) {
+        long target = kill.at()
+                + switch (kill.phase()) {
+                    case DENOISER, MASKS, PUBLISHING -> progress(kill.phase());
+                    case DRAFT, REFINER, UNET -> 0;
+                };
+        await(() -> progress(kill.phase()) >= target || phase().compareTo(kill.phase()) > 0);
+        if (!kill.delay().isZero()) {
+            stop.await(kill.delay());
+            read();
         }
-        return step >= kill.step();
+        strike(kill);
+    }
+
+    /** The quantity that {@link Kill#at} refers to. */
+    private long progress(Phase phase) {
+        Topics topics = workers.link().topics(run.settings());
+        return switch (phase) {
+            case DENOISER ->
+                logOf(TinyRun.LARGEST_SITE_ROLE)
+                        .lines()
+                        .filter(line -> line.contains(TRAINING))
+                        .count();
+            case MASKS -> offsets.end(topics.masks(new SiteId(TinyRun.LARGEST_SITE)));
+            case DRAFT, REFINER -> step;
+            case PUBLISHING -> offsets.end(topics.samples());
+            case UNET -> unetStep;
+        };
+    }
+
+    /** The phase that the run is in, by its topics. */
+    private Phase phase() {
+        if (!hasBegun) {
+            return progress(Phase.MASKS) == 0 ? Phase.DENOISER : Phase.MASKS;
+        }
+        if (step < run.settings().steps()) {
+            return step < run.settings().draftSteps() ? Phase.DRAFT : Phase.REFINER;
+        }
+        return unetStep == 0 && workers.isAlive(ManagedWorkers.GENERATOR) ? Phase.PUBLISHING : Phase.UNET;
+    }
+
+    /** Reads the new journal records and events, and returns whether there were any. */
+    private boolean read() {
+        List<RunTail.Entry<Object>> entries = tail.pollEntries();
+        for (RunTail.Entry<Object> entry : entries) {
+            if (entry.value() instanceof FoldRecord record) {
+                hasBegun = true;
+                step = record.made().step();
+            } else if (entry.value() instanceof RunEvent event
+                    && event.data() instanceof Trained trained
+                    && entry.at().isAfter(trainerStart)) {
+                unetStep = trained.step();
+            }
+        }
+        return !entries.isEmpty();
     }
 
     private String logOf(String role) {
@@ -87,16 +144,11 @@ final class Trial {
     }
 
     /** Waits until the condition holds or all workers have finished. */
-    private void await(BooleanSupplier condition, RunTail<RunEvent> events) {
+    private void await(BooleanSupplier condition) {
         long lastEvent = System.nanoTime();
         while (!condition.getAsBoolean() && !workers.isDone()) {
-            for (RunEvent event : events.poll()) {
+            if (read()) {
                 lastEvent = System.nanoTime();
-                if (event.data() instanceof Drafted || event.data() instanceof Stepped) {
-                    step = Math.max(step, event.step());
-                } else if (event.data() instanceof Trained trained) {
-                    step = run.settings().steps() + trained.step();
-                }
             }
             // The buffer of draft answers grows by design.
             if (step > run.settings().draftSteps() && step < run.settings().steps()) {
@@ -117,6 +169,8 @@ final class Trial {
 
     private void strike(Kill kill) {
         String victim = kill.victim();
+        Phase phase = phase();
+        long progress = progress(phase);
         if (victim.equals(Kill.BROKER)) {
             stack.broker().stop();
             stack.broker().start();
@@ -130,7 +184,13 @@ final class Trial {
             workers.kill(victim);
             workers.start(victim);
         }
-        kills.merge(kill.kind(), 1, Integer::sum);
+        if (victim.equals(ManagedWorkers.SEGMENTER)) {
+            unetStep = 0;
+            trainerStart = Instant.now();
+        }
+        hits.add(new TrialResult.Hit(phase, kill.kind(), kill.signal()));
+        System.out.println(run.settings().name() + ", kill " + hits.size() + ": " + kill.signal() + " of " + victim
+                + " in phase " + phase + " at " + progress);
     }
 
     private TrialResult result() throws IOException {
@@ -143,7 +203,7 @@ final class Trial {
         }
         try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
             return new TrialResult(
-                    kills,
+                    hits,
                     missed,
                     replays.getCount(),
                     replays.getSum(),

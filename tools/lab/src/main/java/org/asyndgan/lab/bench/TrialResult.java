@@ -1,13 +1,12 @@
 package org.asyndgan.lab.bench;
 
 import java.util.List;
-import java.util.Map;
 import org.asyndgan.generator.algorithm.RunAudit;
 
 /**
  * The outcome of a {@link Trial}.
  *
- * @param kills number of kills of a running process, by kind
+ * @param kills the kills of a running process
  * @param missed kills whose target had already exited
  * @param recoveries completed restarts of the generator and the sites
  * @param replayed records replayed during those restarts
@@ -15,7 +14,7 @@ import org.asyndgan.generator.algorithm.RunAudit;
  * @param network checksum of the segmentation network's weights
  */
 record TrialResult(
-        Map<String, Integer> kills,
+        List<Hit> kills,
         int missed,
         long recoveries,
         long replayed,
@@ -40,10 +39,13 @@ record TrialResult(
 
     @Override
     public String toString() {
-        return audit.steps() + " steps, kills " + kills + ", missed " + missed + ", recoveries " + recoveries
+        return audit.steps() + " steps, kills " + kills.size() + ", missed " + missed + ", recoveries " + recoveries
                 + " that replayed " + replayed + " records, folds " + audit.folds() + ", dropped " + audit.refused()
                 + ", duplicates " + audit.duplicates() + ", folded twice " + audit.foldedTwice() + ", lost "
                 + audit.lost()
                 + ", leaks " + leaks + ", replay " + (isReplayEqual ? "equal" : "NOT EQUAL") + ", " + hashes();
     }
+
+    /** A kill, with the phase that the run was really in; see {@link Kill#kind} and {@link Kill#signal}. */
+    record Hit(Phase phase, String kind, String signal) {}
 }

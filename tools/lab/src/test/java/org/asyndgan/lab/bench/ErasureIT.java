@@ -1,16 +1,15 @@
 package org.asyndgan.lab.bench;
 
-import java.util.concurrent.locks.LockSupport;
-import java.nio.file.NoSuchFileException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.asyndgan.cli.run.ManagedWorkers.GENERATOR;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -93,7 +93,9 @@ class ErasureIT {
             assertThat(run.folder().results().resolve("generator.safetensors")).exists();
             assertThat(placesWith(traces)).isEmpty();
             assertThat(placesWith(tracesOf(EAST))).contains("asyndgan.samples.erased");
-            assertThat(journal).as("no step is lost").allMatch(record -> record.made().epoch() == 1);
+            assertThat(journal)
+                    .as("no step is lost")
+                    .allMatch(record -> record.made().epoch() == 1);
             try (JournalReader log = new JournalReader(link, run.settings())) {
                 assertThat(RunAudit.of(run.settings(), log))
                         .extracting(RunAudit::steps, RunAudit::lost, RunAudit::foldedTwice)
@@ -137,7 +139,10 @@ class ErasureIT {
             "--brokers=" + stack.broker().bootstrapServers(),
             "--registry=" + stack.registry().url()
         };
-        assertThat(Asyndgan.commandLine(arguments).setOut(new PrintWriter(out, true)).execute(arguments)).isZero();
+        assertThat(Asyndgan.commandLine(arguments)
+                        .setOut(new PrintWriter(out, true))
+                        .execute(arguments))
+                .isZero();
         return out.toString();
     }
 
@@ -172,7 +177,10 @@ class ErasureIT {
                 });
             }
         }
-        for (Path top : List.of(run.folder().stateOf(GENERATOR), run.folder().results(), run.folder().log(GENERATOR))) {
+        for (Path top : List.of(
+                run.folder().stateOf(GENERATOR),
+                run.folder().results(),
+                run.folder().log(GENERATOR))) {
             try (Stream<Path> files = Files.walk(top)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (contains(contentOf(file), traces)) {

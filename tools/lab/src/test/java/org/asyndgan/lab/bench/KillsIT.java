@@ -24,16 +24,16 @@ class KillsIT {
 
     /** Kills in every stage. Each SIGTERM leaves a snapshot, from which the SIGKILL after it recovers. */
     private static final List<Kill> KILLS = List.of(
-            Kill.sigterm("site-west", Kill.DENOISER),
-            Kill.sigterm(ManagedWorkers.GENERATOR, 5),
-            Kill.sigterm("site-east", 5),
-            Kill.sigkill(ManagedWorkers.GENERATOR, 20),
-            Kill.sigkill("site-west", 20),
-            Kill.sigkill(ManagedWorkers.GENERATOR, DRAFT_STEPS + 10),
-            Kill.sigkill("site-east", DRAFT_STEPS + 20),
-            Kill.sigkill("site-west", DRAFT_STEPS + 20),
-            Kill.sigterm(ManagedWorkers.SEGMENTER, STEPS + 1),
-            Kill.sigkill(ManagedWorkers.SEGMENTER, STEPS + 100));
+            Kill.sigterm("site-west", Phase.DENOISER, 1),
+            Kill.sigterm(ManagedWorkers.GENERATOR, Phase.DRAFT, 5),
+            Kill.sigterm("site-east", Phase.DRAFT, 5),
+            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.DRAFT, 20),
+            Kill.sigkill("site-west", Phase.DRAFT, 20),
+            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
+            Kill.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 20),
+            Kill.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 20),
+            Kill.sigterm(ManagedWorkers.SEGMENTER, Phase.UNET, 1),
+            Kill.sigkill(ManagedWorkers.SEGMENTER, Phase.UNET, 100));
 
     @TempDir
     Path root;

@@ -23,12 +23,12 @@ class TorchKillsIT {
 
     /** With both sites down the run cannot end before one of them has recovered. */
     private static final List<Kill> KILLS = List.of(
-            Kill.sigkill("site-east", Kill.DENOISER),
-            Kill.sigterm(ManagedWorkers.GENERATOR, 5),
-            Kill.sigkill(ManagedWorkers.GENERATOR, 15),
-            Kill.sigkill(ManagedWorkers.GENERATOR, DRAFT_STEPS + 10),
-            Kill.sigkill("site-east", DRAFT_STEPS + 25),
-            Kill.sigkill("site-west", DRAFT_STEPS + 25));
+            Kill.sigkill("site-west", Phase.DENOISER, 1),
+            Kill.sigterm(ManagedWorkers.GENERATOR, Phase.DRAFT, 5),
+            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.DRAFT, 15),
+            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
+            Kill.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 25),
+            Kill.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 25));
 
     @TempDir
     Path root;
