@@ -318,7 +318,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         reportSites(generator);
     }
 
-    /** Warns once per process if the run asks for a draft, but has begun without one. */
+    /** Warns once per process if the run asks for a draft, but has begun without one or has given it up. */
     private void reportFallback(CentralGenerator generator) {
         if (isFallbackReported || run.draftSteps() == 0 || generator.state().draftSteps() > 0) {
             return;
@@ -328,8 +328,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .event(NO_DRAFT)
                 .with(
                         "reason",
-                        "No site had a denoiser when the run began, so it trains the paper's generator instead"
-                                + " of a draft and a refiner. Each site's page says why it has none.")
+                        generator.state().adversarialStart() > 0
+ ? "The last site with a denoiser dropped out at step " + generator.state().adversarialStart()
+ + ", so the remaining steps train the paper's generator from scratch."
+ : "No site had a denoiser when the run began, so it trains the paper's generator instead"
+ + " of a draft and a refiner. Each site's page says why it has none.")
                 .emit();
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.generator.algorithm;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -215,7 +216,35 @@ class DraftSimulation {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 14, 18})
+    @CsvSource({"5, false, ASYNC", "12, true, SYNC", "14, false, SYNC", "14, true, ASYNC"})
+    void trainsThePapersGeneratorIfTheOnlyDenoiserDropsOutEarly(int step, boolean isErased, FoldMode mode) {
+        run = run.with("mode", mode);
+        dark.hasDenoiser = false;
+        start(bright, dark);
+        runTo(step);
+
+        if (isErased) {
+            loop.replaceSnapshot();
+            log.erase(bright.id);
+            restart();
+        } else {
+            bright.present(new Participation(ParticipationState.DECLINED, ""));
+        }
+        runTo(17);
+        long checksum = generator.checksum();
+        snapshots = isErased ? snapshots : new MemorySnapshots();
+        restart();
+
+        assertThat(generator.checksum()).isEqualTo(checksum);
+        runTo(18);
+        assertThat(loop.publishSamples()).isTrue();
+        assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.TRANSPOSED);
+        assertThat(log.samples().all().get(0).origin().denoisers()).isZero();
+    }
+
+    /** Fewer than half of the refiner's six steps are left for another generator. */
+    @ParameterizedTest
+    @ValueSource(ints = {16, 18})
     void neverUsesTheStyleOfTheOnlyDenoiserAfterItsSiteHasWithdrawn(int step) {
         dark.hasDenoiser = false;
         start(bright, dark);

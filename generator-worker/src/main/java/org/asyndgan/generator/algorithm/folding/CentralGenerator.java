@@ -54,7 +54,8 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  *
  * <p>A run has two stages. In its first steps, {@link DraftTraining} learns a coarse image of each mask from the sites'
  * denoisers. In the others, {@link AdversarialTraining} learns to refine that draft from their discriminators. If no
- * site has a denoiser when the run begins, there is no draft, and all steps train the paper's generator instead. Not
+ * site has a denoiser when the run begins, there is no draft, and all steps train the paper's generator instead. The
+ * remaining steps do so too if the last site with a denoiser withdraws early enough. Not
  * thread-safe.
  */
 public final class CentralGenerator implements AutoCloseable {
@@ -90,7 +91,7 @@ public final class CentralGenerator implements AutoCloseable {
         this.initialWeights = initialWeights;
         this.adversarial = new AdversarialTraining(run, network, optimizer, this::rowsOf);
         this.initialChecksum = adversarial.checksum();
-        this.state = RunState.initial(run);
+        this.state = RunState.initial(run, initialWeights.isPresent());
     }
 
     /** Creates a generator that is trained with Adam. */
@@ -164,7 +165,7 @@ public final class CentralGenerator implements AutoCloseable {
         if (state.isDrafting()) {
             record.batches().forEach(drafts.orElseThrow().training::open);
         } else if (before.isDrafting()) {
-            drafts.orElseThrow().training.finish();
+            drafts.ifPresent(own -> own.training.finish());
             adversarial.beginAt(version().step());
         }
         if (before.isDrafting() || !record.members().isEmpty()) {
@@ -185,13 +186,13 @@ public final class CentralGenerator implements AutoCloseable {
         }
     }
 
-    /** Creates the draft network, or replaces the refiner by the paper's generator, once the first sites have joined. */
+    /** Creates the draft network, or replaces the refiner by the paper's generator, once the state asks for that. */
     private void createNetworks() {
-        if (members().isEmpty() || drafts.isPresent() || !adversarial.run().hasDraft()) {
+        if (members().isEmpty() || !adversarial.run().hasDraft()) {
             return;
         }
         if (state.draftSteps() > 0) {
-            drafts = Optional.of(new Drafts());
+            drafts = drafts.or(() -> Optional.of(new Drafts()));
             return;
         }
         if (initialWeights.isPresent()) {
@@ -205,6 +206,8 @@ public final class CentralGenerator implements AutoCloseable {
         closers.add(network::close);
         adversarial = new AdversarialTraining(
                 run.withoutDraft(), network, new Adam(network.parameters(), AdamSettings.GAN), this::rowsOf);
+        adversarial.beginAt(version().step());
+        drafts = Optional.empty();
     }
 
     /** A borrowed style can change with the members. A replay has no cached passes, and would use the new one. */
@@ -365,7 +368,7 @@ public final class CentralGenerator implements AutoCloseable {
         if (version().step() == 0) {
             return initialChecksum;
         }
-        return state.adversarialSteps() == 0 ? drafts.orElseThrow().training.checksum() : adversarial.checksum();
+        return state.adversarialSteps() == 0 && drafts.isPresent() ? drafts.orElseThrow().training.checksum() : adversarial.checksum();
     }
 
     /** Provenance of the initial weights; empty if they are random. */

@@ -119,6 +119,9 @@ public final class FoldPlanner {
         if (generator.members().isEmpty() && changes.size() < sitesNeededToBegin(changes)) {
             return Optional.empty();
         }
+        if (givesUpDraft(changes)) {
+            return Optional.of(fallback(changes));
+        }
         RunState state = generator.state().with(changes);
         boolean hasData = missingSites().isEmpty() && !state.hasLostDraft(run.weighting());
         long needed = sitesNeeded(isDeadlineOver);
@@ -144,6 +147,19 @@ public final class FoldPlanner {
         Map<BatchId, SiteGradient> gradients = new TreeMap<>();
         due.forEach(answer -> gradients.put(answer.gradient().batch(), answer.gradient()));
         return Optional.of(new FoldStep(record, gradients));
+    }
+
+    private boolean givesUpDraft(List<MemberChange> changes) {
+        RunState state = generator.state();
+        return !state.members().isEmpty() && state.with(changes).draftSteps() < state.draftSteps();
+    }
+
+    /** Plans the record at which the paper's generator takes over. It closes all batches and takes no step. */
+    private FoldStep fallback(List<MemberChange> changes) {
+        answers.dropAll();
+        var record = new FoldRecord(
+                generator.version(), List.of(), answers.drainDrops(), changes, List.of(), answers.newPositions(), 0);
+        return new FoldStep(record, Map.of());
     }
 
     /** The first members decide whether the run has a draft, so a quorum without any denoiser waits for the others. */
@@ -188,6 +204,9 @@ public final class FoldPlanner {
                 .toList();
         if (changes.isEmpty()) {
             return Optional.empty();
+        }
+        if (givesUpDraft(changes)) {
+            return Optional.of(fallback(changes));
         }
         var record = new FoldRecord(generator.version(), List.of(), List.of(), changes, List.of(), Map.of(), 0);
         return Optional.of(new FoldStep(record, Map.of()));

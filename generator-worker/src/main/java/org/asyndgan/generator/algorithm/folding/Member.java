@@ -103,6 +103,11 @@ public record Member(
         return counted.closing(fold.batch());
     }
 
+    /** Forgets what was folded, because the networks that have learnt from it are replaced. */
+    Member withoutContributions() {
+        return with(nextSequence, open, Contribution.NONE, Contribution.NONE);
+    }
+
     private Member with(long next, SortedMap<Long, Long> batches, Contribution ofDraft, Contribution folded) {
         return new Member(
                 status,

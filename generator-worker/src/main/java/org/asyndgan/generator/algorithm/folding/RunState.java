@@ -1,5 +1,6 @@
 package org.asyndgan.generator.algorithm.folding;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +31,10 @@ import org.asyndgan.protocol.WeightsOrigin;
  * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
  * @param engine fingerprint of the engine that computes the next step; empty before the first record
- * @param draftSteps number of first steps that train the draft network; 0 if none of the first members had a denoiser
+ * @param draftSteps number of first steps that train the draft network; 0 if none of the first members had a denoiser,
+ *     or the draft was given up
+ * @param adversarialStart the step after which the discriminators' gradients train the current network
+ * @param lastFallback the last step at which the draft may be given up for the paper's generator; -1 if it never may
  * @param revision number of records that have changed members since the latest step
  */
 public record RunState(
@@ -39,6 +43,8 @@ public record RunState(
         Map<SiteId, Long> positions,
         String engine,
         long draftSteps,
+        long adversarialStart,
+        long lastFallback,
         int revision) {
 
     private static final double MIN_LEARNT = 0.1;
@@ -48,8 +54,11 @@ public record RunState(
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
-    static RunState initial(RunSettings run) {
-        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", run.draftSteps(), 0);
+    /** The paper's generator must get half of the refiner's steps, and cannot start from a refiner's initial weights. */
+    static RunState initial(RunSettings run, boolean hasInitialWeights) {
+        long draft = run.draftSteps();
+        long lastFallback = hasInitialWeights ? -1 : (draft + run.steps()) / 2;
+        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", draft, draft, lastFallback, 0);
     }
 
     RunState after(FoldRecord record) {
@@ -71,6 +80,8 @@ public record RunState(
                 read,
                 record.engine().isEmpty() ? engine : record.engine(),
                 changed.draftSteps,
+                changed.adversarialStart,
+                lastFallback,
                 record.folds().isEmpty() ? revised : 0);
     }
 
@@ -82,7 +93,21 @@ public record RunState(
         }
         boolean beginsWithoutDenoiser =
                 members.isEmpty() && !changes.isEmpty() && changes.stream().noneMatch(MemberChange::hasDenoiser);
-        return new RunState(version, after, positions, engine, beginsWithoutDenoiser ? 0 : draftSteps, revision);
+        if (beginsWithoutDenoiser || (!changes.isEmpty() && givesUpDraft(after.values()))) {
+            after.replaceAll((site, member) -> member.withoutContributions());
+            return new RunState(version, after, positions, engine, 0, version.step(), lastFallback, revision);
+        }
+        return new RunState(version, after, positions, engine, draftSteps, adversarialStart, lastFallback, revision);
+    }
+
+    /** Whether sites are left, but none that the draft can come from. A quarantined site is expected to return. */
+    private boolean givesUpDraft(Collection<Member> after) {
+        return draftSteps > 0
+                && version.step() <= lastFallback
+                && after.stream().anyMatch(member -> member.status().allowsUse())
+                && after.stream()
+                        .filter(member -> member.status().allowsUse() || member.status() == Status.QUARANTINED)
+                        .noneMatch(member -> version.step() < draftSteps ? member.hasDenoiser() : member.draft().gradients() > 0);
     }
 
     /** Whether the run has begun, and its next step trains the draft network. */
@@ -104,12 +129,12 @@ public record RunState(
 
     /** The number of steps that the discriminators' gradients have driven. */
     long adversarialSteps() {
-        return Math.max(0, version.step() - draftSteps);
+        return Math.max(0, version.step() - adversarialStart);
     }
 
     /** The learning rate of the next such step. */
     public double learningRate(RunSettings run) {
-        return run.rate().at(adversarialSteps(), run.steps() - draftSteps);
+        return run.rate().at(adversarialSteps(), run.steps() - adversarialStart);
     }
 
     /** Whether a site has a part in the current stage. That of the draft has none for a member without a denoiser. */

@@ -59,7 +59,7 @@ class MedianNormClipperTest {
     }
 
     private double factor(double norm) {
-        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0, 0))
+        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0, 0, -1, 0))
                 .factor(norm);
     }
 }
