@@ -329,10 +329,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with(
                         "reason",
                         generator.state().adversarialStart() > 0
- ? "The last site with a denoiser dropped out at step " + generator.state().adversarialStart()
- + ", so the remaining steps train the paper's generator from scratch."
- : "No site had a denoiser when the run began, so it trains the paper's generator instead"
- + " of a draft and a refiner. Each site's page says why it has none.")
+                                ? "The last site with a denoiser dropped out at step "
+                                        + generator.state().adversarialStart()
+                                        + ", so the remaining steps train the paper's generator from scratch."
+                                : "No site had a denoiser when the run began, so it trains the paper's generator instead"
+                                        + " of a draft and a refiner. Each site's page says why it has none.")
                 .emit();
     }
 

@@ -368,7 +368,9 @@ public final class CentralGenerator implements AutoCloseable {
         if (version().step() == 0) {
             return initialChecksum;
         }
-        return state.adversarialSteps() == 0 && drafts.isPresent() ? drafts.orElseThrow().training.checksum() : adversarial.checksum();
+        return state.adversarialSteps() == 0 && drafts.isPresent()
+                ? drafts.orElseThrow().training.checksum()
+                : adversarial.checksum();
     }
 
     /** Provenance of the initial weights; empty if they are random. */

@@ -107,7 +107,9 @@ public record RunState(
                 && after.stream().anyMatch(member -> member.status().allowsUse())
                 && after.stream()
                         .filter(member -> member.status().allowsUse() || member.status() == Status.QUARANTINED)
-                        .noneMatch(member -> version.step() < draftSteps ? member.hasDenoiser() : member.draft().gradients() > 0);
+                        .noneMatch(member -> version.step() < draftSteps
+                                ? member.hasDenoiser()
+                                : member.draft().gradients() > 0);
     }
 
     /** Whether the run has begun, and its next step trains the draft network. */

@@ -77,7 +77,7 @@ public final class SnapshotFolder implements SnapshotStore {
                 continue;
             }
             Snapshot<S> changed = change.apply(file.get().read(state));
-            AtomicFile.write(path, written -> {
+            PrivateFiles.write(path, written -> {
                 SnapshotFile.write(written, file.get().step(), file.get().identity(), changed);
                 Files.setOwner(written, Files.getOwner(path));
             });

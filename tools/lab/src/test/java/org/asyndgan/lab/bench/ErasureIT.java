@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasureIT {
 
     private static final long STEPS = 150;
+    private static final String ZEROS = "\0".repeat(3);
     private static final SiteId EAST = new SiteId("east");
     private static final SiteId WEST = new SiteId("west");
 
@@ -71,7 +73,10 @@ class ErasureIT {
             until(() -> step() >= 3, workers);
             workers.kill("site-east"); // holds the run in the draft
             List<String> traces = new ArrayList<>(tracesOf(WEST));
-            traces.removeAll(tracesOf(EAST));
+            // Both sites have squares, and with a zero byte beside it a mask also matches one that is shifted by a
+            // pixel.
+            String ofEast = tracesOf(EAST).stream().collect(Collectors.joining(ZEROS, ZEROS, ZEROS));
+            traces.removeIf(ofEast::contains);
             traces.add("a letter about west");
             await().atMost(Duration.ofMinutes(1)).until(() -> placesWith(traces).contains("asyndgan.previews.erased"));
             assertThat(placesWith(traces))
