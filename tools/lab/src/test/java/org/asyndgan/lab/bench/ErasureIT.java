@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -45,9 +44,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasureIT {
 
     private static final long STEPS = 150;
-    private static final String ZEROS = "\0".repeat(3);
     private static final SiteId EAST = new SiteId("east");
     private static final SiteId WEST = new SiteId("west");
+
+    /** The length that precedes a mask's pixels in a record. Without it, a square would also match a shifted one. */
+    private static final String AVRO_256 = "\200\4";
 
     private final List<FoldRecord> journal = new ArrayList<>();
 
@@ -73,10 +74,7 @@ class ErasureIT {
             until(() -> step() >= 3, workers);
             workers.kill("site-east"); // holds the run in the draft
             List<String> traces = new ArrayList<>(tracesOf(WEST));
-            // Both sites have squares, and with a zero byte beside it a mask also matches one that is shifted by a
-            // pixel.
-            String ofEast = tracesOf(EAST).stream().collect(Collectors.joining(ZEROS, ZEROS, ZEROS));
-            traces.removeIf(ofEast::contains);
+            traces.removeAll(tracesOf(EAST));
             traces.add("a letter about west");
             await().atMost(Duration.ofMinutes(1)).until(() -> placesWith(traces).contains("asyndgan.previews.erased"));
             assertThat(placesWith(traces))
@@ -157,7 +155,7 @@ class ErasureIT {
         try (JournalReader log = new JournalReader(link, run.settings())) {
             log.masks(site, Long.MAX_VALUE, (mask, offset) -> {
                 traces.add(mask.id());
-                traces.add(new String(mask.labels().toArray(), ISO_8859_1));
+                traces.add(AVRO_256 + new String(mask.labels().toArray(), ISO_8859_1));
             });
         }
         return traces;
