@@ -43,6 +43,7 @@ public record RunFolder(Path path) {
             "broker",
             "registry",
             "state",
+            "results",
             "baselines",
             "logs",
             "run.json",
