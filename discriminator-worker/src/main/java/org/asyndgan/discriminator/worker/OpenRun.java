@@ -13,6 +13,7 @@ import org.asyndgan.discriminator.worker.SiteRuns.Announcement;
 import org.asyndgan.discriminator.worker.SiteRuns.Refusal;
 import org.asyndgan.discriminator.worker.SiteRuns.Review;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -65,8 +66,11 @@ final class OpenRun {
                 && refusal.participation().state().mayTakePart();
     }
 
-    /** Whether a temporary refusal is old enough to be reviewed again; the delay doubles with each retry. */
+    /** Whether a temporary refusal is old enough to be reviewed again; the delay doubles with each retry. Never for a declined run. */
     boolean isRetryDue(Instant now, SiteHistory history) {
+        if (history.isDeclined(settings.name(), sha256)) {
+            return false;
+        }
         Duration age = Duration.between(reviewed.at(), now);
         if (awaitsFiles(history) && age.compareTo(MAX_BACKOFF_FOR_CHANGED_FILES) > 0) {
             return true;
@@ -77,11 +81,10 @@ final class OpenRun {
 
     /** Whether the site would continue if the approved files were restored. */
     private boolean awaitsFiles(SiteHistory history) {
-        if (history.isDeclined(settings.name(), sha256)) {
-            return false;
-        }
         if (review() instanceof Refusal refusal) {
-            return refusal.participation().equals(SiteRuns.DATA_CHANGED);
+            boolean wasApproved = history.approvedTerms(sha256).isPresent();
+            return refusal.participation().equals(SiteRuns.DATA_CHANGED)
+                    || (wasApproved && refusal.participation().is(ParticipationState.AWAITING_APPROVAL));
         }
         String offered = ApprovedFiles.fileName(review().terms());
         return !history.approvedTerms(sha256)

@@ -53,6 +53,7 @@ function card(review, refusal, decide) {
     `Run ${review.run} – ${review.state}`,
     list(review.summary.split('\n')),
     ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
+    ...(review.state.includes('cannot load') ? [element('p', 'The site tries again every few minutes, and at once if you restart its worker.')] : []),
     ...(review.isApprovable ? examples(review) : []),
     element('p', comparison),
     list(review.differences),

@@ -132,6 +132,7 @@ async function post(path, parameters, done) {
       409: failure.message,
       507: 'The change is in effect but could not be saved, so all approvals have ended. Check the disk (ADG-434).',
     }[failure.cause] ?? 'The worker did not accept the change. Reload the page.';
+    find('answer').scrollIntoView({ block: 'center' });
   }
   refresh();
   return isAccepted;

@@ -245,6 +245,21 @@ class SiteWorkerIT {
         }
     }
 
+    @Test
+    void trainsItsDenoiserFromTheStartIfOtherFilesAreApprovedBeforeItJoins() throws IOException {
+        List<String> rows = new ArrayList<>(List.of("file,split"));
+        files(folder.resolve("data/images")).forEach(file -> rows.add(file.getFileName() + ",train"));
+        Files.write(folder.resolve("data/manifest.csv"), rows);
+        RunSettings run = open(RUN.with(Map.of("draft.width", 8, "draft.steps", 5, "draft.siteSteps", 200)));
+        trainUntil(run, 20).stop();
+        Files.write(folder.resolve("data/manifest.csv"), rows.subList(0, PAIRS));
+        int before = manifests(run).size();
+
+        start(Map.of()).until(() -> manifests(run).size() > before);
+
+        assertThat(manifests(run).get(before).participation().toString()).startsWith("training: step 0 ");
+    }
+
     /** Starts a worker, and waits until it reports that its denoiser has reached a step. */
     private Started trainUntil(RunSettings run, int step) {
         int before = manifests(run).size();

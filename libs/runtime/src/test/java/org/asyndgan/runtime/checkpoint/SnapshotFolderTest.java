@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,8 +21,6 @@ import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFolderTest {
@@ -119,17 +118,28 @@ class SnapshotFolderTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
-    void leavesEarlierSnapshotsAloneAndResumesFromThemWhenTheDiskIsFull() throws IOException {
+    void neverWritesThroughALeftoverFileThatOthersCanRead(@TempDir Path elsewhere) throws IOException {
         save(1);
-        Files.createSymbolicLink(Path.of(file(2) + ".new"), Path.of("/dev/full"));
+        Path shared = Files.createFile(elsewhere.resolve("shared"));
+        Files.createSymbolicLink(Path.of(file(2) + ".new"), shared);
+
+        save(2);
+
+        assertThat(shared).isEmptyFile();
+        assertThat(Files.getPosixFilePermissions(file(2))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void leavesEarlierSnapshotsAloneAndResumesFromThemWhenAWriteFails() throws IOException {
+        save(1);
+        Files.createDirectories(Path.of(file(2) + ".new", "in-the-way"));
 
         assertThatThrownBy(() -> save(2))
                 .isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("No space left on device")
+                .hasMessageContaining("not empty")
                 .hasMessageEndingWith("(ADG-301)");
         assertThat(latest()).contains(1L);
-        assertThat(files()).containsExactly(file(1));
+        assertThat(file(2)).doesNotExist();
     }
 
     /** A folder that is not empty stands for a file that cannot be removed, even by root. */
