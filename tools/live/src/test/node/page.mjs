@@ -26,6 +26,8 @@ async function showsARun() {
 
   assert.equal(await page.locator('#strip .probe').count(), 4);
   assert.equal(await page.locator('#chart canvas').count(), 1);
+  assert.equal(await browser.text(page, '#legend'), 'label 255');
+  assert.equal(await page.locator('#legend span').evaluate((swatch) => swatch.style.background), 'rgb(230, 159, 0)');
 
   // HTML in an event is displayed as text.
   await browser.until(page, () => /onerror/.test(document.querySelector('#feed').textContent));

@@ -51,15 +51,13 @@ public final class Picture {
     public static String sideBySide(List<Pair> pairs, RunSettings run) {
         return legend(ClassColours.of(run, pairs.get(0).synthetic.labels()), run)
                 + pairs.stream()
-                        .map(pair -> "<div class=\"pair\">" + figure(pair.real, "real", pair.source, run)
-                                + figure(pair.synthetic, "synthetic", "", run) + "</div>")
+                        .map(pair -> "<div class=\"pair\">" + figure(pair.real, "real", run)
+                                + figure(pair.synthetic, "synthetic", run) + Html.note(pair.caption) + "</div>")
                         .collect(Collectors.joining("\n", "<div class=\"pairs\">", "</div>"));
     }
 
-    private static String figure(TrainingSample sample, String kind, String source, RunSettings run) {
-        return Html.figure(
-                kind + (source.isEmpty() ? "" : ", " + source),
-                of(sample.image(), run.isRgb(), kind) + of(sample.labels(), run));
+    private static String figure(TrainingSample sample, String kind, RunSettings run) {
+        return Html.figure(kind, of(sample.image(), run.isRgb(), kind) + of(sample.labels(), run));
     }
 
     /** Names the colours of the masks, and the channels if an image has several pictures. */
@@ -88,6 +86,6 @@ public final class Picture {
         return "<img alt=\"" + altText + "\" src=\"data:image/png;base64," + data + "\">";
     }
 
-    /** A real and a synthetic sample. {@code source} says where the real one comes from, and may be empty. */
-    public record Pair(TrainingSample real, String source, TrainingSample synthetic) {}
+    /** A real and a synthetic sample, with the caption below them. */
+    public record Pair(TrainingSample real, TrainingSample synthetic, String caption) {}
 }

@@ -22,11 +22,12 @@ public record ResultPage(
             + " Test patients are kept out of training; an image without a patient id counts as one patient."
             + " A difference is clear if its 95 % interval excludes 0.";
 
-    private static final String CHART_TERMS = "Each row is the same U-Net with other training data, scored on the test"
-            + " patients of all sites. The dot is its Dice, averaged over patients and classes. The line is the 95 %"
-            + " interval, which shows how much the result depends on the choice of test patients; it is missing if"
-            + " they are too few. Differences are computed patient by patient, so they can be clear although two"
-            + " lines overlap.";
+    private static final String CHART_TERMS =
+            "Each row is the same U-Net with different training data, scored on the test"
+                    + " patients of all sites. The dot is its Dice, averaged over patients and classes. The line is the 95 %"
+                    + " interval, which shows how much the result depends on the choice of test patients; it is missing if"
+                    + " they are too few. Differences are computed patient by patient, so they can be clear although two"
+                    + " lines overlap.";
 
     /** Renders a self-contained page. */
     public String html() {

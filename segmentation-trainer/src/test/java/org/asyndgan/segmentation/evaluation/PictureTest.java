@@ -35,12 +35,12 @@ class PictureTest {
                 List.of("T1", "T2", "FLAIR")));
         var sample = new TrainingSample(image, LabelMap.of(1, 1, 3, new byte[] {2}));
 
-        assertThat(Picture.sideBySide(List.of(new Picture.Pair(sample, "mercy", sample)), run))
+        assertThat(Picture.sideBySide(List.of(new Picture.Pair(sample, sample, "mercy")), run))
                 .containsSubsequence(
                         "#e69f00\"></span>a&lt;b",
                         "#56b4e9\"></span>label 7",
                         "T1, T2, FLAIR",
-                        "<figcaption>real, mercy<",
+                        "<figcaption>real<",
                         "alt=\"real\"",
                         "alt=\"mask\"",
                         "<figcaption>synthetic<",

@@ -87,7 +87,7 @@ public record VolumeComparison(RunSettings run, List<List<TrainingSample>> synth
         List<TrainingSample> ofSynthetic = planes(synthetic.get(0));
         List<Picture.Pair> pairs = IntStream.range(0, ofReal.size())
                 .mapToObj(i ->
-                        new Picture.Pair(ofReal.get(i), i == 0 ? "one slice" : "across slices", ofSynthetic.get(i)))
+                        new Picture.Pair(ofReal.get(i), ofSynthetic.get(i), i == 0 ? "one slice" : "across the slices"))
                 .toList();
         return Html.details(
                 "A real and a synthetic volume in three planes",

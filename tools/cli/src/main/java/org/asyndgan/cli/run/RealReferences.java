@@ -1,7 +1,6 @@
 package org.asyndgan.cli.run;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +24,7 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private static final int SYMMETRIES = 8;
     private static final int PICTURES = 8;
-    private static final int CANDIDATES = 4;
+    private static final int SKIPPED_TIP = 2;
     private static final long MAX_BYTES = 512 << 20;
 
     /** Takes the images whose masks the sites of a local run have shared, or of large sites an evenly spaced part. */
@@ -67,7 +66,7 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
         List<Picture.Pair> pairs = new ArrayList<>();
         for (TrainingSample example : examplesOf(synthetic)) {
             Partner real = nearest(example.image());
-            pairs.add(new Picture.Pair(real.sample(), real.site(), example));
+            pairs.add(new Picture.Pair(real.sample(), example, "real one from " + real.site()));
         }
         return Html.note(
                         "Each synthetic image is shown beside the most similar real one, which is turned to match it."
@@ -88,8 +87,8 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
                 examples.add(synthetic.subList(from, (int) Math.max(from, scale * (before + ofSite.size()))).stream()
                         .filter(one ->
                                 one.labels().histogram()[0] < one.labels().size())
-                        .limit(CANDIDATES)
-                        .min(Comparator.comparingInt(one -> one.labels().histogram()[0]))
+                        .limit(SKIPPED_TIP + 1)
+                        .reduce((earlier, later) -> later)
                         .orElse(synthetic.get(from)));
             }
             before += ofSite.size();

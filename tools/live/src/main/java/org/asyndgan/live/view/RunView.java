@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
@@ -51,6 +53,7 @@ public final class RunView {
     private final WorkerMessages messages = new WorkerMessages();
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
+    private final Set<String> maskWarnings = new LinkedHashSet<>();
     private final Map<Alerts.Kind, List<String>> warnings = new EnumMap<>(Alerts.Kind.class);
     private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
@@ -106,6 +109,8 @@ public final class RunView {
             scored(Scalars.of(event).values());
         } else if (data instanceof SiteChanged change) {
             site(change.site()).participates(change.participation());
+        } else if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.MASKS_DIFFER) {
+            maskWarnings.addAll(alerts.messages());
         } else if (data instanceof Alerts alerts) {
             warnings.put(alerts.kind(), alerts.messages());
         } else if (data instanceof Published published) {
@@ -260,6 +265,7 @@ public final class RunView {
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
         }
+        alerts.addAll(maskWarnings);
         if (state(now).equals("training")) {
             alerts.addAll(warnings(Alerts.Kind.PACE));
         }

@@ -47,6 +47,15 @@ class RunViewTest {
             new RunView(RunSettings.DEFAULT.with("steps", 100), List.of(MERCY, new SiteId("st-mary")));
 
     @Test
+    void keepsEveryWarningAboutTheMasksAsAnAlert() {
+        ofCentre(Alerts.of(Alerts.Kind.MASKS_DIFFER, "A class is lost."));
+        ofCentre(Alerts.of(Alerts.Kind.MASKS_DIFFER, "The order is withheld."));
+        ofCentre(Alerts.of(Alerts.Kind.MASKS_DIFFER, "A class is lost."));
+
+        assertThat(view.summary(START).alerts()).containsExactly("A class is lost.", "The order is withheld.");
+    }
+
+    @Test
     void showsASitesOwnTrainingWithoutAnAlert() {
         ofCentre(new SiteChanged(MERCY, new Participation(ParticipationState.TRAINING, "step 5")));
 
