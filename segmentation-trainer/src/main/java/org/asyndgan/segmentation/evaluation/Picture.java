@@ -44,7 +44,7 @@ public final class Picture {
 
     /** Embeds a PNG file at the page's width. */
     public static String ofSheet(byte[] png, String altText) {
-        return "<div class=\"sheet\">" + element(png, altText) + "</div>";
+        return element(png, altText);
     }
 
     /** Shows each real sample beside its synthetic one, each above its mask, below a legend. Requires at least one pair. */

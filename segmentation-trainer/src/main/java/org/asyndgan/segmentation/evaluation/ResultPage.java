@@ -20,7 +20,7 @@ public record ResultPage(
     private static final String VERDICT_TERMS = "A U-Net is a neural network that segments images. Dice measures how"
             + " well its result overlaps the true mask, from 0 (not at all) to 1 (perfectly). A site is one hospital."
             + " Test patients are kept out of training; an image without a patient id counts as one patient."
-            + " A difference is clear if its 95 % interval excludes 0.";
+            + " A difference is called clear, however small it is, if its 95 % interval excludes 0.";
 
     private static final String CHART_TERMS =
             "Each row is the same U-Net with different training data, scored on the test"

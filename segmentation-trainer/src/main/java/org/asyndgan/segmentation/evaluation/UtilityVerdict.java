@@ -118,9 +118,9 @@ final class UtilityVerdict {
                 return "";
             }
             return judged() == all.size()
-                    ? " at " + count + " of " + all.size() + " sites"
-                    : " at " + count + " of the " + judged() + " site" + (judged() == 1 ? "" : "s")
-                            + " with enough test patients";
+                    ? " (at " + count + " of " + all.size() + " sites)"
+                    : " (at " + count + " of the " + judged() + " site" + (judged() == 1 ? "" : "s")
+                            + " with enough test patients)";
         }
     }
 }

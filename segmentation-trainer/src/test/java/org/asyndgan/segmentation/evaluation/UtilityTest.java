@@ -29,9 +29,9 @@ class UtilityTest {
                 .isEqualTo(
                         "A U-Net trained only on the synthetic images reaches Dice 0.70 on 10 real test patients"
                                 + " (95 % interval 0.70 to 0.70), against 0.80 with federated training (clearly more)."
-                                + " Compared with a site’s own images, the synthetic ones are clearly worse at 2 of 2 sites on its own patients,"
-                                + " and clearly better at 2 of 2 sites on other sites’ patients;"
-                                + " pre-training on them clearly helps at 1 of 2 sites and clearly hurts at 1 of 2 sites on its own patients.");
+                                + " Compared with a site’s own images, the synthetic ones are clearly worse (at 2 of 2 sites) on its own patients,"
+                                + " and clearly better (at 2 of 2 sites) on other sites’ patients;"
+                                + " pre-training on them clearly helps (at 1 of 2 sites) and clearly hurts (at 1 of 2 sites) on its own patients.");
     }
 
     @Test
@@ -93,7 +93,7 @@ class UtilityTest {
 
         assertThat(Utility.of(List.of(synthetic, UNetScore.of(own("a"), 1, real), UNetScore.of(own("b"), 1, real)))
                         .verdict())
-                .contains("clearly worse at 1 of the 1 site with enough test patients on its own patients")
+                .contains("clearly worse (at 1 of the 1 site with enough test patients) on its own patients")
                 .doesNotContain("better");
     }
 

@@ -103,8 +103,8 @@ public final class EvaluateCommand implements Runnable {
                 var real =
                         SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
                 scores = train(new Comparison(settings, set -> cache, real), settings, samples, screen);
-                pictures = RealReferences.of(real.trainingBySite(), settings.run())
-                        .picturesBeside(samples, settings.run());
+                var shown = real.trainingBySite().isEmpty() ? real.examples() : real.trainingBySite();
+                pictures = RealReferences.of(shown, settings.run()).picturesBeside(samples, settings.run());
             } finally {
                 FolderTree.discard(images);
             }

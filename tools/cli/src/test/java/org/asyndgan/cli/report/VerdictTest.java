@@ -27,7 +27,7 @@ class VerdictTest {
         UNetScore weak = Reports.uNet(TrainingSet.ASYNDGAN, 0.7);
 
         assertThat(Reports.of(weak, POOLED, MERCY, OTHER).verdict())
-                .contains("clearly worse at 2 of 2 sites on its own patients");
+                .contains("clearly worse (at 2 of 2 sites) on its own patients");
     }
 
     @Test
