@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.page.ClassColours.Entry;
 import org.junit.jupiter.api.Test;
 
 class ClassColoursTest {
@@ -38,7 +37,9 @@ class ClassColoursTest {
     void namesEveryColourInTheLegend() {
         assertThat(ClassColours.of(run).legend())
                 .containsExactly(
-                        new Entry("body", "#4a4a4a"), new Entry("kidney", "#e69f00"), new Entry("label 5", "#56b4e9"));
+                        new ClassColours.Entry("body", "#4a4a4a"),
+                        new ClassColours.Entry("kidney", "#e69f00"),
+                        new ClassColours.Entry("label 5", "#56b4e9"));
     }
 
     @Test
