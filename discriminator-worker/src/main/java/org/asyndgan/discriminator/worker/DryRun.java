@@ -23,6 +23,7 @@ import org.apache.avro.specific.SpecificRecord;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
@@ -39,7 +40,6 @@ import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
@@ -267,10 +267,10 @@ final class DryRun {
                                         + counted(images.patientCount(), "patient")
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes()
-                        + " classes, and tells the height and width of its image.",
+                        + " classes, and tells the height and width of its image, and whether that size is common at this site.",
                 body(properties, images) + sliceOrder(properties, run)
                         + "It would also publish these counts of masks and images, how many patients have each class"
-                        + " (counted up to " + PatientCount.ENOUGH + "), and its state."
+                        + " (counted up to " + PatientMinimum.COUNT + "), and its state."
                         + (images.dataset().hasPartialLabels()
                                 ? " Its masks tell which classes and slices are not annotated. They and its gradients, which are zero there, also give the outline of ignored regions."
                                 : "")

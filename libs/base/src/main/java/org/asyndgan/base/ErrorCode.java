@@ -53,6 +53,7 @@ public enum ErrorCode {
     DATASET_JSON_INVALID(221),
     STYLE_WITHOUT_CHANNEL(223),
     PROFILE_INVALID(229),
+    TOO_FEW_PATIENTS_TO_SHARE(261),
 
     // Snapshots, replay and audits
     SNAPSHOT_NOT_WRITTEN(301),

@@ -1,10 +1,10 @@
 package org.asyndgan.protocol;
 
-import org.asyndgan.imaging.inspect.SiteProfile;
+import org.asyndgan.base.PatientMinimum;
 
 /**
  * How many patients have a class in their masks. Every patient counts as having the background. Counts stop at
- * {@link #ENOUGH}, because the centre needs to know no more.
+ * the {@link PatientMinimum}, because the centre needs to know no more.
  *
  * @param shown patients with any pixel of the class
  * @param annotated those with a case that has the class and annotates all of it
@@ -12,7 +12,8 @@ import org.asyndgan.imaging.inspect.SiteProfile;
  */
 public record PatientCount(int shown, int annotated, int complete) {
 
-    public static final int ENOUGH = SiteProfile.MIN_PATIENTS;
+    private static final int ENOUGH = PatientMinimum.COUNT;
+
     public static final PatientCount NONE = new PatientCount(0, 0, 0);
     public static final PatientCount MANY = new PatientCount(ENOUGH, ENOUGH, ENOUGH);
 

@@ -17,6 +17,7 @@ import org.asyndgan.imaging.image.PackedLabels;
  * @param unknown 1 at each pixel that the discriminator ignores, so that no patch is placed there; empty if there is
  *     none, or if the run has no patches
  * @param fieldOfView the part of the mask that is not padding; a site without body masks mirrors it into the rest
+ * @param isCommonSize whether enough patients of the site have this field of view for it to be published
  * @param patients for each class, the count over all masks of the site; classes beyond its end have none. Every mask
  *     repeats it, so it does not tell whose mask this is, and the masks that a site has joined with fix its counts
  */
@@ -28,6 +29,7 @@ public record SharedMask(
         Set<Integer> incomplete,
         Optional<LabelMap> unknown,
         FieldOfView fieldOfView,
+        boolean isCommonSize,
         List<PatientCount> patients) {
 
     /** The budget for the {@link #packedBytes} of one site. */
@@ -50,7 +52,7 @@ public record SharedMask(
         patients = List.copyOf(patients);
     }
 
-    /** Creates a mask without padding. */
+    /** Creates a mask without padding, of a size that is common at its site. */
     public SharedMask(
             SiteId site,
             String id,
@@ -67,6 +69,7 @@ public record SharedMask(
                 incomplete,
                 unknown,
                 FieldOfView.whole(labels.height(), labels.width()),
+                true,
                 patients);
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -33,6 +34,7 @@ public final class SampleFile implements AutoCloseable {
     private final RunSettings run;
     private final BitSet stored = new BitSet();
     private final BitSet continuesVolume = new BitSet();
+    private final BitSet classes = new BitSet();
 
     /** By the index of a case's first sample. */
     private final NavigableMap<Integer, FieldOfView> views = new TreeMap<>();
@@ -59,6 +61,7 @@ public final class SampleFile implements AutoCloseable {
         if (age < 0) {
             stored.clear();
             continuesVolume.clear();
+            classes.clear();
             views.clear();
             gathered = 0;
             first = null;
@@ -74,6 +77,8 @@ public final class SampleFile implements AutoCloseable {
         }
         file.write(sample.index(), encode(sample.toTrainingSample()));
         stored.set(sample.index());
+        int[] pixels = sample.labels().histogram();
+        IntStream.range(0, pixels.length).filter(k -> pixels[k] > 0).forEach(classes::set);
         continuesVolume.set(sample.index(), sample.slice() > 0);
         if (sample.slice() == 0) {
             views.put(sample.index(), sample.fieldOfView());
@@ -120,6 +125,14 @@ public final class SampleFile implements AutoCloseable {
             start = end;
         }
         return volumes;
+    }
+
+    /** The indices of the run's foreground labels that no stored mask has. */
+    public List<Integer> absentClasses() {
+        return IntStream.range(1, run.image().labels().size())
+                .filter(k -> !classes.get(k))
+                .boxed()
+                .toList();
     }
 
     /** The part of one of the {@link #samples} that is not padding. */

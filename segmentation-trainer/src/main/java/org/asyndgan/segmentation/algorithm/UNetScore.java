@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
@@ -38,9 +39,6 @@ public record UNetScore(
         SegmentationScore score,
         Map<String, SegmentationScore> sites,
         Map<String, List<PatientScore>> patients) {
-
-    /** A mean over fewer patients says too much about each, so it enters neither an event nor a data card. */
-    public static final int MIN_PUBLISHED_PATIENTS = 3;
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -72,13 +70,13 @@ public record UNetScore(
         return of(folds.get(0).trainedOn, samples, patients);
     }
 
-    /** Whether these scores may be published. It is all or none, since a missing one follows from their mean. */
+    /** Whether these scores meet the {@link PatientMinimum}. It is all or none, since a missing one follows from their mean. */
     public static boolean arePublishable(Collection<SegmentationScore> scores) {
         return scores.stream().allMatch(one -> isEnough(one.patients()) && isEnough(withForeground(one)));
     }
 
     private static boolean isEnough(int patients) {
-        return patients == 0 || patients >= MIN_PUBLISHED_PATIENTS;
+        return patients == 0 || PatientMinimum.isMetBy(patients);
     }
 
     /** A healthy patient's Dice is undefined or 0, so it hides no other. One target always covers all foreground. */

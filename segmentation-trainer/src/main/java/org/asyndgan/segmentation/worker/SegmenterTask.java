@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -16,7 +17,9 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -61,6 +64,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final Optional<Consumer<TrainerResult>> report;
     private final SegmentationData real;
     private final TestSet test;
+    private final boolean publishesValidation;
     private final Instant start = Instant.now();
     private final SampleFile received;
     private final List<UNetScore> scores = new ArrayList<>();
@@ -96,6 +100,12 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             throw e;
         }
         this.test = new TestSet(run, sites, 0);
+        this.publishesValidation = PatientMinimum.isMetBy(sites.stream()
+                .mapToLong(site -> site.cases(Split.VALIDATION).stream()
+                        .map(CaseFiles::group)
+                        .distinct()
+                        .count())
+                .sum());
         this.received = new SampleFile(state, run);
         this.training = new SegmentationTraining(run, real.validation());
         telemetry.started(
@@ -187,7 +197,11 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private void step() {
         double loss = training.step();
-        telemetry.stepped(trainedOn(), training.steps(), loss, training.validationDice());
+        telemetry.stepped(
+                trainedOn(),
+                training.steps(),
+                loss,
+                publishesValidation ? training.validationDice() : OptionalDouble.empty());
         if (snapshots.isDue() || training.isFinished()) {
             snapshots.save(training.steps(), training.snapshot());
         }

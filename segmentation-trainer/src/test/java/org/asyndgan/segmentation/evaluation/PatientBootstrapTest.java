@@ -104,13 +104,14 @@ class PatientBootstrapTest {
 
     @Test
     void healthyPatientsCountTowardsNeitherMinimum() {
-        List<PatientScore> all = new ArrayList<>(patients(0.3, 0.4));
+        List<PatientScore> all = new ArrayList<>(patients(0.3, 0.4, 0.4, 0.4));
         all.addAll(Collections.nCopies(2, new PatientScore(Map.of("255", ABSENT), 1)));
         assertThat(UNetScore.arePublishable(List.of(PatientScore.mean(all)))).isFalse();
+        assertThat(of(all).estimate().hasInterval()).isFalse();
 
         all.addAll(patients(0.5));
         assertThat(UNetScore.arePublishable(List.of(PatientScore.mean(all)))).isTrue();
-        assertThat(of(all).estimate().text(1)).isEqualTo("0.4");
+        assertThat(of(all).estimate().hasInterval()).isTrue();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
@@ -30,6 +31,7 @@ import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Trained;
+import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
@@ -46,6 +48,8 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** Small U-Nets, with a queue of samples for the topic. */
@@ -114,6 +118,21 @@ class SegmenterTaskTest implements SampleInbox {
         }
 
         assertThat(cache).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void publishesTheValidationDiceOfFivePatientsOnly(int patients) throws IOException {
+        Files.writeString(
+                writeSite("north", patients + 1).resolve("manifest.csv"),
+                IntStream.rangeClosed(1, patients)
+                        .mapToObj(i -> "\n" + i + ".png,validation")
+                        .collect(Collectors.joining("", "file,split\n0.png,test", "")));
+
+        runToEnd("state", false);
+
+        assertThat(events.stream().anyMatch(event -> event.data() instanceof Validated))
+                .isEqualTo(patients == 5);
     }
 
     @Test

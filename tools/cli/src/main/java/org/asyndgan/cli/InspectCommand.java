@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.generator.algorithm.mask.Anatomy;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Structures;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.ProfileFile;
-import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.RunSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,12 +93,13 @@ public final class InspectCommand implements Callable<Integer> {
                     + Warning.flagToAccept(inspection.seriousWarnings()) + ".");
         }
         List<CaseMask> masks = profile == null ? writeSheet(folder, run) : ContactSheet.masks(folder, run);
-        if (masks.size() >= SiteProfile.MIN_PATIENTS) {
+        if (PatientMinimum.isMetBy(masks.size())) {
             out.println(Anatomy.describe(run, masks));
         }
         if (profile == null) {
             out.println("Contact sheet, which shows real images: " + sheet);
         } else {
+            Structures.requirePublishableNames(folder.sites());
             writeProfile(summary, out);
         }
         return 0;

@@ -19,6 +19,8 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.LivePage;
 import org.asyndgan.cli.run.LocalRun;
+import org.asyndgan.imaging.dataset.Structures;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
@@ -120,6 +122,10 @@ final class LocalOptions {
             LocalData data =
                     LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
+            // The summary is of the user's folder. The run's copy declares all classes.
+            Structures.requirePublishableNames(data.summary().sites().stream()
+                    .map(DatasetSummary.Site::files)
+                    .toList());
             if (isDemo) {
                 data.inspection().requireAccepted(warnings.accepted());
             } else {

@@ -42,6 +42,7 @@ class MaskSourcesTest {
 
     private List<String> rules = List.of();
     private Set<String> unordered = Set.of();
+    private List<Integer> size = SIZE;
     private int cases = 24;
     private RunSettings run;
 
@@ -57,15 +58,37 @@ class MaskSourcesTest {
     }
 
     @Test
-    void aRareClassIsInASmallDataSetButItsMeasuresAreNotPublished() throws IOException {
+    void aRareClassIsInASmallDataSet() throws IOException {
         write("a", 6, patient -> CYST);
-        write("b", 18, patient -> patient < 3 ? TUMOUR : CYST);
+        write("b", 18, patient -> patient < 5 ? TUMOUR : CYST);
         cases = 3;
 
         DatasetPlan plan = plan();
 
         assertThat(plan.masks()).hasSize(3).anyMatch(has(TUMOUR));
-        assertThat(plan.comparison().markdown(run::className)).contains("cyst").doesNotContain("tumour");
+    }
+
+    @Test
+    void refusesAClassOfFourPatientsWithoutTellingTheirNumber() throws IOException {
+        write("a", 8, patient -> patient < 4 ? TUMOUR : CYST);
+
+        assertThatThrownBy(this::plan)
+                .hasMessageContainingAll("patients with class tumour", "ADG-310")
+                .hasMessageNotContaining("4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noMaskHasASizeThatOnlyOnePatientHas(boolean withholdsOrder) throws IOException {
+        write("a", 9, patient -> ORGAN);
+        size = List.of(32, 24, 8);
+        for (int visit = 0; visit < 5; visit++) {
+            write("a", "sub-01_ses-" + visit, visit, ORGAN);
+        }
+        unordered = withholdsOrder ? Set.of("a") : Set.of();
+
+        // (24 + 4 · 32) / 5 rows.
+        assertThat(plan().masks()).map(mask -> mask.fieldOfView().height()).containsOnly(30, 32);
     }
 
     @ParameterizedTest
@@ -75,7 +98,7 @@ class MaskSourcesTest {
         write("b", 2, patient -> CYST);
         unordered = withholdsOrder ? Set.of("a", "b") : Set.of();
 
-        assertThatThrownBy(this::plan).hasMessageContainingAll("at least 5 training patients", "have 4", "ADG-310");
+        assertThatThrownBy(this::plan).hasMessageContainingAll("at least 5 training patients", "ADG-310");
     }
 
     @Test
@@ -85,7 +108,7 @@ class MaskSourcesTest {
         }
         write("a", 0, patient -> CYST);
 
-        assertThatThrownBy(this::plan).hasMessageContainingAll("have 2", "ADG-310");
+        assertThatThrownBy(this::plan).hasMessageContainingAll("ADG-310");
     }
 
     @ParameterizedTest
@@ -96,7 +119,7 @@ class MaskSourcesTest {
         unordered = withholdsOrder ? Set.of("a") : Set.of();
 
         assertThatThrownBy(this::plan)
-                .hasMessageContainingAll("patients with class cyst", "have 1", "--label-map 2=0", "ADG-310");
+                .hasMessageContainingAll("patients with class cyst", "--label-map 2=0", "ADG-310");
     }
 
     @Test
@@ -166,12 +189,12 @@ class MaskSourcesTest {
         String file = (name.equals("test") ? "Ts/" : "Tr/") + name;
         List<Integer> spacing = List.of(1, 1, 3);
         TestVolume.of(
-                        SIZE,
+                        size,
                         spacing,
                         (x, y, z) -> Math.hypot(x - 15.5, y - 15.5) > 14 + number % 3 * 0.5
                                 ? -1000
                                 : 50 * labels.at(x, y, z) + (x + number) % 7)
                 .write(data.resolve(site + "/images" + file + "_0000.nii"));
-        TestVolume.of(SIZE, spacing, labels).write(data.resolve(site + "/labels" + file + ".nii"));
+        TestVolume.of(size, spacing, labels).write(data.resolve(site + "/labels" + file + ".nii"));
     }
 }

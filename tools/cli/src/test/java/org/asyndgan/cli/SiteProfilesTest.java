@@ -299,13 +299,16 @@ class SiteProfilesTest {
             picture.getRaster().setSample(p % 99, p / 99, 0, 1);
             picture.getRaster().setSample(300 + p % 3, 300 + p / 3 % 3, 0, 2);
         }
-        for (String kind : List.of("a/images", "a/labels")) {
-            ImageIO.write(
-                    picture,
-                    "png",
-                    Files.createDirectories(data().resolve(kind))
-                            .resolve("p.png")
-                            .toFile());
+        for (int i = 0; i < 6; i++) {
+            picture.getRaster().setSample(99, i, 0, 1);
+            for (String kind : List.of("a/images", "a/labels")) {
+                ImageIO.write(
+                        picture,
+                        "png",
+                        Files.createDirectories(data().resolve(kind))
+                                .resolve("p" + i + ".png")
+                                .toFile());
+            }
         }
 
         String report = inspect("--image-size=64");
@@ -374,6 +377,79 @@ class SiteProfilesTest {
 
         assertThat(read.labels()).contains(3);
         assertThat(read.classes().containsKey(3)).isEqualTo(patients == 5);
+    }
+
+    @Test
+    void aSiteWithFourPatientsWritesNoProfile() throws IOException {
+        new Site().write("a");
+        Files.writeString(
+                data().resolve("a/manifest.csv"),
+                IntStream.range(0, 6)
+                        .mapToObj(i -> "\nperson" + i + "_0000.nii,train,p" + i % 4)
+                        .collect(Collectors.joining("", "file,split,patient", "")));
+
+        assertThat(refusal(inspecting(data().resolve("a"), "--profile=" + folder.resolve("a.json"))))
+                .contains("ADG-261", "5 training patients");
+        assertThat(folder.resolve("a.json")).doesNotExist();
+    }
+
+    @Test
+    void neitherProfileNorRunFileHasTheGeometryOrRangeOfOneScan() throws IOException {
+        Site site = new Site();
+        site.names = List.of("PET");
+        site.write("a");
+        List<Integer> pixels = List.of(10, 11, 12, 13, 15, 17);
+        for (int i = 0; i < 6; i++) {
+            site.spacing = List.of(pixels.get(i), pixels.get(i), 10);
+            site.channels = List.of(List.of(0, 1, 3, 2, i == 0 ? 70 : 9));
+            site.writeCase("a", i);
+        }
+
+        RunSettings run = planned("a");
+
+        // The five spacings nearest to the median of 13 are 10 to 15, and the five largest have a mean of 13.6.
+        assertThat(run.image().spacing())
+                .isEqualTo(12.2)
+                .isEqualTo(settings().image().spacing());
+        assertThat(folder.resolve("a.json")).content().contains("\"fieldOfView\" : 435.2");
+        assertThat(run.image().sliceSpacing()).isEqualTo(10);
+        // (70 + 4 · 9) / 5, rounded up to one digit.
+        assertThat(run.image().channels()).containsExactly("PET:fixed:0..30");
+    }
+
+    @Test
+    void aFileNameLeavesAsAClassNameOnlyIfItIsDeclaredOrFivePatientsHaveIt() throws IOException {
+        Site site = new Site();
+        site.structures = Map.of("liver", 2);
+        site.write("a");
+        site.structures = Map.of("liver", 2, "Meier_Anna_19610304_metastasis", 3);
+        site.writeCase("a", 3);
+        String[] profiling = inspecting(data().resolve("a"), "--profile=" + folder.resolve("a.json"));
+
+        assertThat(refusal(profiling)).contains("ADG-261", "Meier_Anna", "dataset.json");
+        assertThat(refusal(inspecting(data().resolve("a"), profiling[2], "--label-map=2=0")))
+                .contains("ADG-261");
+        assertThat(folder.resolve("a.json")).doesNotExist();
+
+        Files.writeString(
+                data().resolve("a/dataset.json"),
+                "{\"labels\": {\"background\": 0, \"liver\": 1, \"Meier_Anna_19610304_metastasis\": 0}}");
+        assertThat(planned("a").image().classNames()).containsExactly("background", "liver");
+        assertThat(folder.resolve("a.json")).content().doesNotContain("Meier");
+    }
+
+    @Test
+    void aLocalRunRefusesARareFileNameAsAClassName() throws IOException {
+        Site site = new Site();
+        site.structures = Map.of("liver", 2);
+        site.write("a");
+        site.structures = Map.of("liver", 2, "Meier_Anna_19610304_metastasis", 3);
+        site.writeCase("a", 3);
+        site.writeCase("a", 6);
+        Files.writeString(data().resolve("a/manifest.csv"), "\nperson6_0000.nii,test", StandardOpenOption.APPEND);
+
+        assertThat(refusal("train", "--run=first", "--data=" + data(), "--runs=" + folder.resolve("runs")))
+                .contains("ADG-261", "Meier_Anna");
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.DraftSchedule;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
@@ -78,7 +79,8 @@ class VolumesTest {
     }
 
     @Test
-    void inspectWritesNoSheetBesideAProfile() {
+    void inspectWritesNoSheetBesideAProfile() throws IOException {
+        addFourPatients();
         String profile = "--profile=" + folder.resolve("mercy.json");
 
         assertThat(succeed("inspect", "--data=" + data, profile)).doesNotContain("Contact sheet");
@@ -88,7 +90,8 @@ class VolumesTest {
     }
 
     @Test
-    void planWritesARunFileThatGivesAGeneratorTheSettingsOfTrain() {
+    void planWritesARunFileThatGivesAGeneratorTheSettingsOfTrain() throws IOException {
+        addFourPatients();
         Path profile = folder.resolve("mercy.json");
         succeed("inspect", "--data=" + data, "--profile=" + profile);
         succeed("plan", profile.toString(), "--out=" + folder.resolve("run.json"));
@@ -99,8 +102,14 @@ class VolumesTest {
 
         DatasetFolder found = DatasetFolder.open(data);
         assertThat(run)
-                .isEqualTo(DataSettings.apply(
-                        RunSettings.DEFAULT, Set.of(), DatasetSummary.of(found).profile(), false));
+                .isEqualTo(DraftSchedule.DEFAULT.applyTo(
+                        DataSettings.apply(
+                                RunSettings.DEFAULT,
+                                Set.of(),
+                                DatasetSummary.of(found).profile(),
+                                false),
+                        path -> false,
+                        1));
         assertThat(run.image().channels()).containsExactly("CT:-160..240");
         assertThat(run.image().classNames()).containsExactly("background", "liver");
         assertThat(run.image().spacing()).isEqualTo(1);
@@ -232,6 +241,16 @@ class VolumesTest {
         assertThat(resumed.sites().get(0).cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("pTs");
+    }
+
+    /** A profile needs five training patients. */
+    private void addFourPatients() throws IOException {
+        for (int patient = 1; patient < 5; patient++) {
+            int shift = patient;
+            volume((x, y, z) -> 10 * ((x + shift) % SIDE) - 100)
+                    .write(data.resolve("imagesTr/p" + shift + "_0000.nii"));
+            volume((x, y, z) -> (x + shift) % SIDE / (SIDE / 2)).write(data.resolve("labelsTr/p" + shift + ".nii"));
+        }
     }
 
     static String succeed(String... arguments) {

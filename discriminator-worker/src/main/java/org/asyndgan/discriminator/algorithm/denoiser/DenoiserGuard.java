@@ -1,5 +1,7 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
+import org.asyndgan.base.PatientMinimum;
+
 /**
  * What keeps a denoiser from memorising. Workers always use {@link #STANDARD}; no setting or run file can change it.
  *
@@ -9,7 +11,7 @@ package org.asyndgan.discriminator.algorithm.denoiser;
  */
 public record DenoiserGuard(int minPatients, boolean restrainsTraining) {
 
-    public static final DenoiserGuard STANDARD = new DenoiserGuard(5, true);
+    public static final DenoiserGuard STANDARD = new DenoiserGuard(PatientMinimum.COUNT, true);
 
     public DenoiserGuard {
         if (minPatients < 2) {

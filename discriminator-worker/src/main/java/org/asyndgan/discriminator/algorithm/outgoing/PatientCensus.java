@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.PatientCount;
 
@@ -48,6 +50,20 @@ final class PatientCensus {
             }
         }
         return List.copyOf(counts);
+    }
+
+    /** Returns the image sizes that enough patients have for them to be published. */
+    Set<FieldOfView> commonSizes() {
+        Map<FieldOfView, Integer> patients = new HashMap<>();
+        for (List<Integer> images : dataset.imagesByPatient()) {
+            images.stream()
+                    .filter(image -> dataset.firstSlice(image) == image)
+                    .map(dataset::fieldOfView)
+                    .distinct()
+                    .forEach(size -> patients.merge(size, 1, Integer::sum));
+        }
+        patients.values().removeIf(count -> !PatientMinimum.isMetBy(count));
+        return Set.copyOf(patients.keySet());
     }
 
     private static PatientCount ofPatient(List<Case> own, int k) {

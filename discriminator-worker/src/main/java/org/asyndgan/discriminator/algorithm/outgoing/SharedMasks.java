@@ -22,6 +22,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
@@ -30,10 +31,10 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
-import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.Participation;
@@ -71,6 +72,7 @@ public final class SharedMasks {
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
     private final SampleCache drafts = new SampleCache(this::readDraftSample);
+    private final Set<FieldOfView> commonSizes;
     private long[] pixels = {};
     private long packedBytes;
     private List<PatientCount> patientCounts = List.of();
@@ -88,11 +90,12 @@ public final class SharedMasks {
         // Otherwise the centre could subtract the answers of two runs, with and without the partly labelled
         // patients.
         this.usesMixedBackground =
-                run.image().mixedBackground() && dataset.patientsWithAllClasses() < SiteProfile.MIN_PATIENTS;
+                run.image().mixedBackground() && !PatientMinimum.isMetBy(dataset.patientsWithAllClasses());
         this.hasBodies = dataset.hasBodies();
         this.site = site;
         this.dataset = dataset;
         PatientCensus census = new PatientCensus(dataset);
+        this.commonSizes = census.commonSizes();
 
         for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
@@ -121,6 +124,7 @@ public final class SharedMasks {
         this.site = masks.site;
         this.dataset = masks.dataset;
         this.views.putAll(masks.views);
+        this.commonSizes = masks.commonSizes;
         this.pixels = masks.pixels;
         this.packedBytes = masks.packedBytes;
         this.patientCounts = masks.patientCounts;
@@ -243,6 +247,7 @@ public final class SharedMasks {
                 incompleteClasses(unlabelled, mask),
                 unknown,
                 dataset.fieldOfView(view.caseIndex()),
+                commonSizes.contains(dataset.fieldOfView(view.caseIndex())),
                 patientCounts);
     }
 

@@ -11,14 +11,15 @@ import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.mask.MaskLimits;
-import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
@@ -130,7 +131,7 @@ public final class DatasetPlanner {
         var checked = new CheckedMasks(run, layout.templates(), limits, model(layout)::sample);
         List<CaseMask> masks = checked.sample(layout.chosen(), all, library::keep, this::report, ADVICE);
         List<MaskComparison.Row> comparison =
-                checked.comparison(k -> real.patients().get(k) >= PatientCount.ENOUGH);
+                checked.comparison(k -> PatientMinimum.isMetBy(real.patients().get(k)));
         return planOf(layout, masks, comparison, Optional.of(limits));
     }
 
@@ -148,8 +149,14 @@ public final class DatasetPlanner {
     }
 
     private FramedMaskModel model(Layout layout) {
+        List<FieldOfView> sizes = layout.real().bySite().keySet().stream()
+                .flatMap(site -> library.sizesByPatient(site).stream())
+                .toList();
         return new FramedMaskModel(
-                reporting(layout), run, new Seed(run.seed()).at("release").at("masks"));
+                reporting(layout),
+                sizes,
+                run,
+                new Seed(run.seed()).at("release").at("masks"));
     }
 
     /** A view of the real cases that shows that work goes on while they are analysed. */

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.generator.algorithm.mask.SharedCase;
 import org.asyndgan.imaging.image.CaseMask;
@@ -30,7 +31,7 @@ import org.asyndgan.protocol.SiteId;
  * @param bySite a view of the cases of each site that has usable ones, sorted by name
  * @param borrowers the sites with too few usable cases to fill their part of the data set
  * @param areCombined whether partly annotated cases are among them
- * @param patients for each class, the number of patients who have it in these cases, up to {@link PatientCount#ENOUGH}
+ * @param patients for each class, the number of patients who have it in these cases, up to the {@link PatientMinimum}
  * @param warnings what follows from a withheld slice order or from partial labels
  */
 record RealMasks(
@@ -40,9 +41,6 @@ record RealMasks(
         boolean areCombined,
         List<Integer> patients,
         List<String> warnings) {
-
-    /** A new structure needs a template and more than one other patient. */
-    static final int MIN_PATIENTS_PER_CLASS = 3;
 
     /**
      * Selects the cases of these members.
@@ -54,7 +52,9 @@ record RealMasks(
         List<SiteId> unordered =
                 sites.stream().filter(site -> !shared.containsKey(site)).toList();
         boolean areVolumes = !shared.isEmpty()
-                && (unordered.isEmpty() || count(library, shared.keySet(), 0).shown() >= PatientCount.ENOUGH);
+                && (unordered.isEmpty()
+                        || PatientMinimum.isMetBy(
+                                count(library, shared.keySet(), 0).shown()));
         if (!areVolumes) {
             sites.forEach(site -> shared.put(site, library.singles(site)));
         }
@@ -98,13 +98,14 @@ record RealMasks(
                     .filter(site -> classesOf(library.singles(site)).get(k))
                     .toList();
             boolean isScarce = !run.generator().realMasks()
-                    && count(library, volumes.keySet(), k).shown() < MIN_PATIENTS_PER_CLASS;
+                    && !PatientMinimum.isMetBy(
+                            count(library, volumes.keySet(), k).shown());
             // The cases of a site without bodies need none.
             if (k >= run.classLayout().firstLabelled() && !holders.isEmpty() && (isScarce || !kept.get(k))) {
                 throw new CodedException(
                         ErrorCode.CLASS_LOST,
                         "The synthetic volumes would lack class " + run.className(k) + ": the sites " + holders
-                                + " have it, but withhold their slice order, and fewer than " + MIN_PATIENTS_PER_CLASS
+                                + " have it, but withhold their slice order, and fewer than " + PatientMinimum.COUNT
                                 + " patients of the other sites have it. Start a new run in which these sites share"
                                 + " the order, or one whose --run-file sets image.sliceSpacing to 0, for single slices.");
             }
@@ -144,18 +145,18 @@ record RealMasks(
 
     /** Fails with ADG-310 if new masks, or one of their classes, would come from too few patients. */
     void requireEnoughPatients(RunSettings run) {
-        if (patients.get(0) < PatientCount.ENOUGH) {
+        if (!PatientMinimum.isMetBy(patients.get(0))) {
             throw new CodedException(
                     ErrorCode.TOO_FEW_MASK_PATIENTS,
-                    "New masks need at least " + PatientCount.ENOUGH + " training patients, but the sites "
-                            + bySite.keySet() + " have " + patients.get(0) + ", whose shapes could be recognised. Add"
+                    "New masks need at least " + PatientMinimum.COUNT + " training patients, but the sites "
+                            + bySite.keySet() + " have fewer, whose shapes could be recognised. Add"
                             + " patients or sites, or start a new run with --generator-real-masks if the real masks"
                             + " may be published.");
         }
         BitSet classes = new BitSet();
         all().forEach(mask -> classes.or(mask.foregroundClasses()));
         Optional<Integer> scarce = classes.stream()
-                .filter(k -> patients.get(k) < MIN_PATIENTS_PER_CLASS)
+                .filter(k -> !PatientMinimum.isMetBy(patients.get(k)))
                 .boxed()
                 .findFirst();
         if (scarce.isPresent()) {
@@ -166,9 +167,9 @@ record RealMasks(
                     : "--label-map " + run.image().labels().get(label) + "=0";
             throw new CodedException(
                     ErrorCode.TOO_FEW_MASK_PATIENTS,
-                    "New masks need at least " + MIN_PATIENTS_PER_CLASS + " training patients with class "
-                            + run.className(k) + ", but the sites " + bySite.keySet() + " have " + patients.get(k)
-                            + ", whose shapes would be copied or lost. Annotate it in more patients, or start a new"
+                    "New masks need at least " + PatientMinimum.COUNT + " training patients with class "
+                            + run.className(k) + ", but the sites " + bySite.keySet()
+                            + " have fewer, whose shapes would be copied or lost. Annotate it in more patients, or start a new"
                             + " run without the class (" + without + "), or with --generator-real-masks if the real"
                             + " masks may be published.");
         }
@@ -199,7 +200,8 @@ record RealMasks(
             List<SiteId> borrowers = sites.stream()
                     .filter(site -> !bySite.containsKey(site)
                             || (bySite.get(site).size() < shared.get(site).size()
-                                    && library.patients(site, 0).complete() < PatientCount.ENOUGH))
+                                    && !PatientMinimum.isMetBy(
+                                            library.patients(site, 0).complete())))
                     .toList();
             ToIntFunction<PatientCount> used = usesComplete ? PatientCount::complete : PatientCount::shown;
             List<Integer> patients = IntStream.range(0, run.classes())
@@ -214,17 +216,17 @@ record RealMasks(
 
         private boolean areEnough(List<SharedCase> complete) {
             BitSet shown = classesOf(complete);
-            return total(0).complete() >= PatientCount.ENOUGH
+            return PatientMinimum.isMetBy(total(0).complete())
                     && classes.stream()
                             .filter(k -> k >= run.classLayout().firstLabelled())
-                            .allMatch(k -> shown.get(k) && total(k).complete() >= MIN_PATIENTS_PER_CLASS);
+                            .allMatch(k -> shown.get(k) && PatientMinimum.isMetBy(total(k).complete()));
         }
 
         /** Lending a class that few patients have annotated in full would put their shapes into every mask. */
         private BitSet lentClasses() {
             BitSet lent = new BitSet();
             classes.stream()
-                    .filter(k -> total(k).annotated() >= Math.min(MIN_PATIENTS_PER_CLASS, total(k).shown()))
+                    .filter(k -> total(k).annotated() >= Math.min(PatientMinimum.COUNT, total(k).shown()))
                     .forEach(lent::set);
             return lent;
         }

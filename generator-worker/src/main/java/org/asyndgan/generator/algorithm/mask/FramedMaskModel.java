@@ -1,10 +1,10 @@
 package org.asyndgan.generator.algorithm.mask;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -13,23 +13,29 @@ import org.asyndgan.protocol.RunSettings;
 /**
  * A {@link MaskModel} for padded masks, which gives each new mask a {@link FieldOfView} like that of its template.
  *
- * <p>An unusual size could identify a patient, so it is the mean over the template and the cases of the most similar
- * size. A size that five cases share is thus kept exactly. Thread-safe.
+ * <p>An unusual size could identify a patient, so it is the mean over the {@linkplain PatientMinimum#nearest patients}
+ * with the most similar sizes. A size that five patients share is thus kept exactly. Thread-safe.
  */
 public final class FramedMaskModel {
 
-    private static final int AVERAGED_CASES = 5;
-
-    /** Sizes that differ by more than this factor are not averaged, such as portrait and landscape. */
-    private static final double MAX_RATIO = 1.25;
-
     private final List<FieldOfView> views;
+    private final List<FieldOfView> sizesByPatient;
     private final Map<FieldOfView, FieldOfView> averaged = new ConcurrentHashMap<>();
     private final MaskModel model;
 
-    /** Learns from the real masks; the arguments are those of {@link MaskModel}. */
+    /** Learns from masks that each count as a patient; the arguments are those of {@link MaskModel}. */
     public FramedMaskModel(List<CaseMask> cases, RunSettings run, Seed seed) {
+        this(cases, cases.stream().map(CaseMask::fieldOfView).toList(), run, seed);
+    }
+
+    /**
+     * Learns from real masks, of which several may be one patient's.
+     *
+     * @param sizesByPatient see {@link MaskLibrary#sizesByPatient}
+     */
+    public FramedMaskModel(List<CaseMask> cases, List<FieldOfView> sizesByPatient, RunSettings run, Seed seed) {
         this.views = cases.stream().map(CaseMask::fieldOfView).toList();
+        this.sizesByPatient = List.copyOf(sizesByPatient);
         this.model = new MaskModel(cases, run, seed);
     }
 
@@ -39,11 +45,10 @@ public final class FramedMaskModel {
     }
 
     private FieldOfView like(FieldOfView template) {
-        List<FieldOfView> similar = views.stream()
-                .filter(view -> ratio(view, template) <= MAX_RATIO)
-                .sorted(Comparator.comparingDouble(view -> ratio(view, template)))
-                .limit(AVERAGED_CASES)
-                .toList();
+        // Very small sites report no common size, and then only all cases together are known to have enough patients.
+        List<FieldOfView> similar = PatientMinimum.isMetBy(sizesByPatient.size())
+                ? PatientMinimum.nearest(sizesByPatient, view -> ratio(view, template))
+                : views;
         return new FieldOfView(
                 mean(similar, FieldOfView::height),
                 mean(similar, FieldOfView::width),

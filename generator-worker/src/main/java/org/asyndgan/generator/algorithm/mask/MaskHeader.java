@@ -28,6 +28,7 @@ record MaskHeader(
         int height,
         int width,
         FieldOfView view,
+        boolean isCommonSize,
         int classes,
         boolean hasUnknown,
         Optional<SlicePosition> slice,
@@ -44,6 +45,7 @@ record MaskHeader(
                 labels.height(),
                 labels.width(),
                 mask.fieldOfView(),
+                mask.isCommonSize(),
                 labels.classes(),
                 mask.unknown().isPresent(),
                 mask.slice(),
@@ -61,6 +63,7 @@ record MaskHeader(
             for (int side : new int[] {view.height(), view.width(), view.sourceHeight(), view.sourceWidth()}) {
                 out.writeInt(side);
             }
+            out.writeBoolean(isCommonSize);
             out.writeInt(classes);
             out.writeBoolean(hasUnknown);
             out.writeBoolean(slice.isPresent());
@@ -89,6 +92,7 @@ record MaskHeader(
             int height = in.readInt();
             int width = in.readInt();
             var view = new FieldOfView(in.readInt(), in.readInt(), in.readInt(), in.readInt());
+            boolean isCommonSize = in.readBoolean();
             int classes = in.readInt();
             boolean hasUnknown = in.readBoolean();
             Optional<SlicePosition> slice = in.readBoolean()
@@ -99,7 +103,8 @@ record MaskHeader(
                 patients.add(new PatientCount(in.readByte(), in.readByte(), in.readByte()));
             }
             BitSet incomplete = BitSet.valueOf(in.readNBytes(in.available()));
-            return new MaskHeader(id, offset, height, width, view, classes, hasUnknown, slice, patients, incomplete);
+            return new MaskHeader(
+                    id, offset, height, width, view, isCommonSize, classes, hasUnknown, slice, patients, incomplete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
@@ -194,6 +196,21 @@ public final class MaskLibrary {
         List<PatientCount> counts =
                 of(site).isErased ? List.of() : header(of(site).inUse[0]).patients();
         return classIndex < counts.size() ? counts.get(classIndex) : PatientCount.NONE;
+    }
+
+    /**
+     * Returns the sizes of a member's images, once for each patient who is known to have them: a size that the site
+     * reports as common {@link PatientMinimum#COUNT} times, and any other once, however many masks have it.
+     */
+    public List<FieldOfView> sizesByPatient(SiteId site) {
+        Map<FieldOfView, Integer> patients = new LinkedHashMap<>();
+        for (int slot : of(site).inUse) {
+            MaskHeader header = header(slot);
+            patients.put(header.view(), header.isCommonSize() ? PatientMinimum.COUNT : 1);
+        }
+        List<FieldOfView> sizes = new ArrayList<>();
+        patients.forEach((size, count) -> sizes.addAll(Collections.nCopies(count, size)));
+        return sizes;
     }
 
     /** Selects the masks, orientations and patches for a member's batch of {@code size} images. */

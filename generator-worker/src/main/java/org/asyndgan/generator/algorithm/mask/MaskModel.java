@@ -228,7 +228,7 @@ public final class MaskModel {
         int depth = similar[random.nextInt(similar.length)];
         boolean isCommon = IntStream.of(similar).filter(other -> other == depth).count() >= COMMON_DEPTH;
         int varied = (int) Math.round(depth * (0.92 + 0.16 * random.nextDouble()));
-        return isCommon ? depth : Math.min(varied, IntStream.of(depths).max().orElseThrow());
+        return isCommon ? depth : varied;
     }
 
     /** The atlases of similar cases, the body's first, and the sketch of the most typical case. */

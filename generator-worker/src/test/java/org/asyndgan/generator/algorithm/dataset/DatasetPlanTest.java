@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.PatientCount;
@@ -53,7 +54,7 @@ class DatasetPlanTest {
     }
 
     private static List<SharedMask> volumes(SiteId site, int count, int depth, double spacing) {
-        int patients = Math.min(count, PatientCount.ENOUGH);
+        int patients = Math.min(count, PatientMinimum.COUNT);
         return new LazyList<>(
                 count * depth,
                 i -> new SharedMask(

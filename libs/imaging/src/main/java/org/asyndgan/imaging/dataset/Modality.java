@@ -101,7 +101,7 @@ public record Modality(String name, Normalization normalization, double low, dou
     }
 
     /** A range that holds 0 and these values. It has one significant digit, because it may leave the site. */
-    static Modality fixed(String name, double low, double high) {
+    public static Modality fixed(String name, double low, double high) {
         return new Modality(
                 name, Normalization.FIXED, -low > UNDERSHOOT * high ? roundedUp(low) : 0, roundedUp(Math.max(0, high)));
     }

@@ -152,6 +152,10 @@ public record SiteFolder(
         classes.entrySet()
                 .removeIf(label ->
                         labelMapping.ignores(label.getValue()) || label.getKey().equalsIgnoreCase(LabelMapping.IGNORE));
+        // A structure is listed with 0 to skip it, so that name is a file's, which may name a patient.
+        if (classes.values().removeIf(value -> value == 0)) {
+            classes.put("background", 0);
+        }
         classes.forEach((label, value) -> names.merge(labelMapping.becomes(value), label, (a, b) -> a + " or " + b));
         if (!names.isEmpty()) {
             names.putIfAbsent(0, "background");

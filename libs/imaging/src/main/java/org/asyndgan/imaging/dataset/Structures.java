@@ -2,6 +2,7 @@ package org.asyndgan.imaging.dataset;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -34,6 +37,48 @@ public final class Structures {
     /** The class of a structure; empty if it is skipped. */
     public static Optional<String> classOf(String structure, Map<String, Integer> classes) {
         return Names.find(structure, classes.keySet(), Names::classKey);
+    }
+
+    /**
+     * Checks that the class names of these sites may be published. A file name may contain a patient's name, so a class
+     * that no site declares needs the {@link PatientMinimum}, whatever a label mapping makes of it.
+     *
+     * @throws DatasetException ADG-261 if such a class has fewer patients
+     */
+    public static void requirePublishableNames(List<SiteFolder> sites) {
+        Map<String, Integer> patients = new TreeMap<>();
+        Map<String, Integer> declared = new TreeMap<>();
+        for (SiteFolder site : sites) {
+            if (site.description().isInferred()) {
+                patientsByClass(site).forEach((name, own) -> patients.merge(name, own.size(), Integer::sum));
+            } else {
+                declared.putAll(site.description().classes());
+            }
+        }
+        declared.values().removeIf(value -> value == 0);
+        patients.entrySet()
+                .removeIf(one -> PatientMinimum.isMetBy(one.getValue())
+                        || classOf(one.getKey(), declared).isPresent());
+        if (!patients.isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.TOO_FEW_PATIENTS_TO_SHARE,
+                    "Fewer than " + PatientMinimum.COUNT + " patients have the structures " + patients.keySet()
+                            + ". Their names come from files or segments and could identify a patient, so they are not published as class names."
+                            + " Rename them after their class, or list the classes to train in the labels of a dataset.json; other structures are then skipped.");
+        }
+    }
+
+    private static Map<String, Set<String>> patientsByClass(SiteFolder site) {
+        Map<String, Integer> classes = site.description().classes();
+        Map<String, Set<String>> patients = new TreeMap<>();
+        for (CaseFiles files : site.cases()) {
+            names(files).stream()
+                    .flatMap(name -> classOf(name, classes).stream())
+                    .filter(name -> classes.get(name) > 0 && classes.get(name) != IGNORED)
+                    .forEach(name -> patients.computeIfAbsent(name, first -> new HashSet<>())
+                            .add(files.group()));
+        }
+        return patients;
     }
 
     /** The label value of each of a case's segments; 0 if it is skipped. */

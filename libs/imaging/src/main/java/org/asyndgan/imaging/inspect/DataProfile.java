@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
@@ -189,8 +190,13 @@ public final class DataProfile {
         return ranked.stream().flatMap(site -> site.planes().stream()).collect(Collectors.toSet());
     }
 
+    /** The geometry of all sites. A value of a site with very few patients is averaged with those of other sites. */
     public Grid grid() {
-        return Grid.pooled(training.stream().map(SiteProfile::grid).toList());
+        List<Grid> byPatient = training.stream()
+                .flatMap(site ->
+                        Collections.nCopies(Math.min(site.patients(), PatientMinimum.COUNT), site.grid()).stream())
+                .toList();
+        return Grid.pooled(training.stream().map(SiteProfile::grid).toList()).averagedOver(byPatient);
     }
 
     /** Whether tissue fills the volumes of all sites, so that a body mask would tell the generator nothing. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -14,7 +15,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param planes the number of cases by the plane of their slices
  * @param pixelSpacing the median side of a pixel
  * @param sliceSpacing the median distance between slices
- * @param fieldOfView the side of the square that all cases fit into, except for outliers
+ * @param fieldOfView the side of the square that all cases fit into, except for outliers, before it is {@linkplain #averagedOver averaged}
  * @param aspect the median ratio of the longer to the shorter side
  * @param shorterSide the median in pixels, which the last two components enclose
  */
@@ -87,6 +88,26 @@ public record Grid(
                 (int) quantile(grids, Grid::shorterSide, 0.5),
                 (int) quantile(grids, Grid::minShorterSide, 0),
                 (int) quantile(grids, Grid::maxShorterSide, 1));
+    }
+
+    /** Replaces the medians and the field of view, which may be one scan's, as {@link PatientMinimum#meanNear} does. */
+    Grid averagedOver(List<Grid> byPatient) {
+        ToDoubleFunction<ToDoubleFunction<Grid>> mean =
+                measure -> rounded(PatientMinimum.meanNear(measure.applyAsDouble(this), byPatient, measure));
+        return new Grid(
+                planes,
+                mean.applyAsDouble(Grid::pixelSpacing),
+                mean.applyAsDouble(Grid::sliceSpacing),
+                mean.applyAsDouble(Grid::fieldOfView),
+                mean.applyAsDouble(Grid::aspect),
+                (int) Math.round(mean.applyAsDouble(Grid::shorterSide)),
+                minShorterSide,
+                maxShorterSide);
+    }
+
+    /** Omits the smallest and the largest size, which are those of single cases. */
+    Grid withoutExtremes() {
+        return new Grid(planes, pixelSpacing, sliceSpacing, fieldOfView, aspect, shorterSide, shorterSide, shorterSide);
     }
 
     private static double quantile(List<Grid> grids, ToDoubleFunction<Grid> measure, double share) {

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,9 @@ final class ImageSurvey {
 
     private final SiteFolder folder;
     private final int trainingCases;
-    private final Map<String, SiteProfile.ChannelSet> channelSets = new TreeMap<>();
+    private final Map<String, Map<String, SiteProfile.ChannelSet>> channelsByKindAndPatient = new TreeMap<>();
     private final Set<Plane> planes = new TreeSet<>();
-    private final List<Grid> grids = new ArrayList<>();
+    private final Map<String, List<Grid>> gridsByPatient = new TreeMap<>();
     private final DoubleSummaryStatistics bodyShares = new DoubleSummaryStatistics();
     private final OrientationSurvey uprightness = new OrientationSurvey();
     private final Map<String, Map<Integer, ClassSums>> patients = new TreeMap<>();
@@ -40,10 +41,14 @@ final class ImageSurvey {
                     facts.channels().suggested().get(c).toString());
         }
         var set = new SiteProfile.ChannelSet(channels, file.split() == Split.TRAIN);
-        channelSets.merge(set.kind(), set, SiteProfile.ChannelSet::merged);
+        channelsByKindAndPatient
+                .computeIfAbsent(set.kind(), first -> new TreeMap<>())
+                .merge(file.group(), set, SiteProfile.ChannelSet::merged);
         planes.add(facts.grid().plane());
         if (file.split() == Split.TRAIN || trainingCases == 0) {
-            grids.add(Grid.of(facts.grid()));
+            gridsByPatient
+                    .computeIfAbsent(file.group(), first -> new ArrayList<>())
+                    .add(Grid.of(facts.grid()));
             bodyShares.accept(facts.image().bodyShare());
             uprightness.add(file.group(), facts.image().thumbnail());
             ClassSums.addAll(patients.computeIfAbsent(file.group(), first -> new TreeMap<>()), facts.classes());
@@ -61,12 +66,27 @@ final class ImageSurvey {
                 folder.labelMapping().texts(),
                 folder.classNames(),
                 folder.regions(),
-                List.copyOf(channelSets.values()),
+                channelsByKindAndPatient.values().stream()
+                        .map(sets -> channels(sets.values()))
+                        .toList(),
                 List.copyOf(planes),
-                Grid.pooled(grids),
+                grid(),
                 bodyShares.getAverage() >= FILLED,
                 uprightness.found(),
                 Laterality.of(patients.values()),
                 ClassProfile.of(patients.values()));
+    }
+
+    private static SiteProfile.ChannelSet channels(Collection<SiteProfile.ChannelSet> byPatient) {
+        return byPatient.stream()
+                .reduce(SiteProfile.ChannelSet::merged)
+                .orElseThrow()
+                .averagedOver(byPatient);
+    }
+
+    private Grid grid() {
+        return Grid.pooled(
+                        gridsByPatient.values().stream().flatMap(List::stream).toList())
+                .averagedOver(gridsByPatient.values().stream().map(Grid::pooled).toList());
     }
 }

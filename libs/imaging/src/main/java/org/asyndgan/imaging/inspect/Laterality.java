@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.Augmentation;
 
 /**
@@ -53,7 +54,7 @@ public record Laterality(int leftRight, int upDown) {
 
     Laterality shareable() {
         return new Laterality(
-                leftRight < SiteProfile.MIN_PATIENTS ? 0 : leftRight, upDown < SiteProfile.MIN_PATIENTS ? 0 : upDown);
+                PatientMinimum.isMetBy(leftRight) ? leftRight : 0, PatientMinimum.isMetBy(upDown) ? upDown : 0);
     }
 
     /** Returns the strongest augmentation that moves no class to the wrong side at any site. */

@@ -1,11 +1,15 @@
 package org.asyndgan.imaging.inspect;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
@@ -46,9 +50,6 @@ public record SiteProfile(
         OrientationEvidence uprightness,
         Laterality laterality,
         Map<Integer, ClassProfile> classes) {
-
-    /** The number of patients that must contribute to a statistic before it may leave a site. */
-    public static final int MIN_PATIENTS = 5;
 
     static final int MAX_COUNT = 10_000_000;
     private static final int MAX_NAME = 60;
@@ -96,31 +97,39 @@ public record SiteProfile(
     }
 
     /**
-     * Returns the profile that may leave the site: without statistics of fewer than {@link #MIN_PATIENTS} patients.
+     * Returns the profile that may leave the site: without what describes fewer patients than the {@link PatientMinimum}.
      *
      * @param withholdsStatistics whether to omit the class intensities and the evidence of orientation, too. The rounded
      *     range of a fixed-scale channel remains, because the run needs it
+     * @throws DatasetException ADG-261 if the whole site has too few patients
      */
     public SiteProfile shareable(boolean withholdsStatistics) {
+        if (!PatientMinimum.isMetBy(patients)) {
+            throw new DatasetException(
+                    ErrorCode.TOO_FEW_PATIENTS_TO_SHARE,
+                    "A profile needs at least " + PatientMinimum.COUNT + " training patients, but the site has "
+                            + patients
+                            + ", whose scans it would describe. Add patients, or join a run that is planned from the other sites' profiles.");
+        }
         Map<Integer, ClassProfile> common = new TreeMap<>(classes);
-        common.values().removeIf(one -> one.patients() < MIN_PATIENTS);
+        common.values().removeIf(one -> !PatientMinimum.isMetBy(one.patients()));
         if (withholdsStatistics) {
             common.replaceAll((value, one) -> one.withIntensities(Map.of()));
         }
-        var upright = withholdsStatistics || patients < MIN_PATIENTS ? OrientationEvidence.NONE : uprightness;
+        var upright = withholdsStatistics ? OrientationEvidence.NONE : uprightness;
         return new SiteProfile(
                 trainingCases,
                 trainingImages,
                 partialCases,
                 patients,
-                completePatients,
+                PatientMinimum.isMetBy(completePatients) ? completePatients : 0,
                 labels,
                 labelMap,
                 classNames,
                 regions,
                 channelSets,
                 planes,
-                grid,
+                grid.withoutExtremes(),
                 filledWithTissue,
                 upright,
                 laterality.shareable(),
@@ -197,6 +206,26 @@ public record SiteProfile(
                     .merged(Modality.parse(other.channels.get(number)))
                     .toString());
             return new ChannelSet(both, trained);
+        }
+
+        /** Narrows each fixed range to the mean of the widest ones, given the sets of this kind of all patients. */
+        ChannelSet averagedOver(Collection<ChannelSet> byPatient) {
+            Map<Integer, String> averaged = new TreeMap<>(channels);
+            averaged.replaceAll((number, text) -> {
+                Modality widest = Modality.parse(text);
+                List<Modality> all = byPatient.stream()
+                        .filter(set -> set.trained == trained)
+                        .map(set -> Modality.parse(set.channels.get(number)))
+                        .toList();
+                return widest.isFixed() && PatientMinimum.isMetBy(all.size())
+                        ? Modality.fixed(
+                                        widest.name(),
+                                        PatientMinimum.meanNear(widest.low(), all, Modality::low),
+                                        PatientMinimum.meanNear(widest.high(), all, Modality::high))
+                                .toString()
+                        : text;
+            });
+            return new ChannelSet(averaged, trained);
         }
 
         List<Modality> modalities() {

@@ -24,6 +24,7 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 mask.incomplete().stream().sorted().toList(),
                 mask.unknown().map(PixelCodec::encode).orElse(null),
                 PixelCodec.encode(mask.fieldOfView()),
+                mask.isCommonSize(),
                 mask.patients().stream()
                         .map(count -> new PatientCountField(count.shown(), count.annotated(), count.complete()))
                         .toList());
@@ -41,6 +42,7 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 Set.copyOf(message.getIncomplete()),
                 Optional.ofNullable(message.getUnknown()).map(binary::labels),
                 pixels.fieldOfView(message.getFieldOfView()),
+                message.getCommonSize(),
                 message.getPatients().stream()
                         .map(count -> new PatientCount(count.getShown(), count.getAnnotated(), count.getComplete()))
                         .toList());

@@ -52,6 +52,7 @@ class InvalidMessagesTest {
                         List.of(1),
                         labels(),
                         new FieldOfViewField(8, 16, 80, 160),
+                        true,
                         List.of(new PatientCountField(5, 4, 3))));
 
         mask.refuses("unknown.size", 4, "the mask has size 4");

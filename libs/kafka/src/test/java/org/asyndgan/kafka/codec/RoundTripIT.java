@@ -21,6 +21,7 @@ import net.jqwik.api.lifecycle.BeforeProperty;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.Decoded;
@@ -126,6 +127,8 @@ class RoundTripIT {
                         Optional.of(new SlicePosition(-9, 4, 2.5)),
                         Set.of(1),
                         Optional.of(LabelMap.generate(labels.height(), labels.width(), 2, p -> p % 2)),
+                        FieldOfView.whole(labels.height(), labels.width()),
+                        false,
                         List.of(PatientCount.MANY, new PatientCount(3, 2, 1))));
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
@@ -118,7 +119,7 @@ public final class DataSettings {
             choose("generator.siteCode", 0);
             choose(
                     "image.mixedBackground",
-                    sites.stream().allMatch(site -> site.completePatients() < SiteProfile.MIN_PATIENTS));
+                    sites.stream().noneMatch(site -> PatientMinimum.isMetBy(site.completePatients())));
         }
     }
 

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.mask.MaskComparison;
-import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
@@ -27,10 +27,17 @@ import org.asyndgan.segmentation.evaluation.Utility;
  *
  * @param first any sample of the data set
  * @param cases the number of exported volumes or pictures
+ * @param absentClasses the indices of the labels that no mask has
  * @param scores the scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
  * @param appendix how {@code generate} made the cases, in Markdown; empty for a run's own data set
  */
-record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScore> scores, String appendix) {
+record DataCard(
+        RunSettings run,
+        SyntheticSample first,
+        int cases,
+        List<Integer> absentClasses,
+        List<UNetScore> scores,
+        String appendix) {
 
     static final String SHARES =
             "The planned share is the weight that the run gave a site. The actual share is the site's part of the summed weight of all gradients; it is lower"
@@ -162,7 +169,7 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
         MaskComparison masks = first.origin().masks();
         String table = "\n\nEvery new mask was checked against the real ones, and so was the whole set. A piece is a"
                 + " connected region, its size is a geometric mean, and the thickness is twice the area over"
-                + " the perimeter. Classes of fewer than " + PatientCount.ENOUGH + " patients are not listed.\n\n"
+                + " the perimeter. Classes of fewer than " + PatientMinimum.COUNT + " patients are not listed.\n\n"
                 + masks.markdown(run::className);
         return (masks.areCombined() ? COMBINED : "") + (masks.rows().isEmpty() ? "" : table);
     }
@@ -173,6 +180,14 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
         for (int k = 0; k < run.image().labels().size(); k++) {
             table.append("| " + k + " | " + run.image().labels().get(k) + " | "
                     + NnUNetLabels.name(run, k).replace("|", "\\|") + " |\n");
+        }
+        for (int k : absentClasses) {
+            table.append("\nWarning: no mask has the class " + NnUNetLabels.name(run, k)
+                    + ". A network cannot learn it from this data set."
+                    + (appendix.isEmpty() && !first.origin().withdrawals().isEmpty()
+                            ? " It may have been lost with a site that left the run."
+                            : "")
+                    + "\n");
         }
         if (!run.image().regions().isEmpty()) {
             table.append("\nRegions, in original label values: "
@@ -231,7 +246,7 @@ record DataCard(RunSettings run, SyntheticSample first, int cases, List<UNetScor
         if (scores.isEmpty()) {
             return "Not evaluated yet. `./asyndgan segment` trains a U-Net on it and evaluates it on real images.";
         }
-        String tooFew = "fewer than " + UNetScore.MIN_PUBLISHED_PATIENTS + " test patients with foreground.";
+        String tooFew = "fewer than " + PatientMinimum.COUNT + " test patients with foreground.";
         if (!UNetScore.arePublishable(List.of(scores.get(0).score()))) {
             return "The scores are withheld, because there are " + tooFew;
         }

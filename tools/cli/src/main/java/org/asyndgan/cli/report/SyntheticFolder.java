@@ -273,7 +273,8 @@ public record SyntheticFolder(Path path) {
             describe(partial, run, cases, /* hasIgnored= */ false);
             new SyntheticFolder(partial).writeSamples(samples.samples(), run);
             Files.writeString(
-                    partial.resolve(CARD_FILE), new DataCard(run, samples.first(), cases, scores, appendix).text());
+                    partial.resolve(CARD_FILE),
+                    new DataCard(run, samples.first(), cases, samples.absentClasses(), scores, appendix).text());
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
             throw unwritable(e);
@@ -287,7 +288,7 @@ public record SyntheticFolder(Path path) {
      */
     public void addScores(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
         RunSettings run = describing(samples, requested);
-        var card = new DataCard(run, samples.first(), cases(samples, run).size(), scores, "");
+        var card = new DataCard(run, samples.first(), cases(samples, run).size(), samples.absentClasses(), scores, "");
         try {
             AtomicFile.write(path.resolve(CARD_FILE), file -> Files.writeString(file, card.text()));
         } catch (IOException e) {

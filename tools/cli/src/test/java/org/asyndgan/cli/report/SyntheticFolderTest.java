@@ -167,18 +167,19 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void withholdsScoresFromWhichAPatientsCouldBeDerived() {
-        var patients = Map.of("a", Reports.patients(0.123), "b", Reports.patients(0.9, 0.9, 0.9));
+    void withholdsScoresOfFewerThanFivePatients() {
+        var patients = Map.of(
+                "a", Reports.patients(0.123, 0.123, 0.123, 0.123), "b", Reports.patients(0.9, 0.9, 0.9, 0.9, 0.9));
         var first = TestSamples.sample(PICTURES, 0, 1, ORIGIN);
         var twoSites = List.of(
                 UNetScore.of(TrainingSet.ASYNDGAN, 1, patients),
                 UNetScore.of(new TrainingSet(Kind.OWN, List.of("b")), 1, patients));
-        var onePatient = List.of(UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients.get("a"))));
+        var fourPatients = List.of(UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients.get("a"))));
 
-        assertThat(new DataCard(PICTURES, first, 1, twoSites, "").text())
-                .contains("0.706", "withheld")
+        assertThat(new DataCard(PICTURES, first, 1, List.of(), twoSites, "").text())
+                .contains("0.555", "withheld")
                 .doesNotContain("0.12", "0.90");
-        assertThat(new DataCard(PICTURES, first, 1, onePatient, "").text())
+        assertThat(new DataCard(PICTURES, first, 1, List.of(), fourPatients, "").text())
                 .contains("withheld")
                 .doesNotContain("0.12");
     }
@@ -265,6 +266,14 @@ class SyntheticFolderTest {
         assertThat(card(origin))
                 .containsPattern("withdrew.*until step 400")
                 .containsPattern("copy alarm.*until step 900");
+    }
+
+    @Test
+    void namesAClassThatNoMaskHas() throws IOException {
+        RunSettings run = PICTURES.with(Map.of(
+                "image.labels", List.of(0, 2, 4, 6), "image.classNames", List.of("background", "a", "b", "cyst")));
+
+        assertThat(written(run, 1).path().resolve("README.md")).content().contains("no mask has the class cyst.");
     }
 
     @Test
@@ -438,7 +447,8 @@ class SyntheticFolderTest {
     }
 
     private static String card(SampleOrigin origin, UNetScore... scores) {
-        return new DataCard(PICTURES, TestSamples.sample(PICTURES, 0, 1, origin), 1, List.of(scores), "").text();
+        return new DataCard(PICTURES, TestSamples.sample(PICTURES, 0, 1, origin), 1, List.of(), List.of(scores), "")
+                .text();
     }
 
     private static String card(SyntheticFolder folder) throws IOException {
