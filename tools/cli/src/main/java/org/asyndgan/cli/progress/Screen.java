@@ -33,10 +33,15 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     private final Instant start;
     private ProgressBar bar;
 
-    /** The time of the stage's first progress update, from which the rate is computed; null until then. */
-    private Instant firstSeen;
+    /** What the current bar counts; empty before the stage's first update. Another unit starts another bar. */
+    private String currentUnit = "";
 
+    /** The progress from which the rate is computed. */
     private long firstDone;
+
+    /** The time of the stage's first advance, which a warm-up or a replay often delays; null until then. */
+    private Instant firstAdvance;
+
     private long printedPart;
     private Instant lastLine;
 
@@ -56,7 +61,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
 
     @Override
     public synchronized void stage(String what) {
-        firstSeen = null;
+        currentUnit = "";
         line(what);
     }
 
@@ -87,10 +92,14 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     public synchronized void progress(String unit, long done, long total, String details) {
         Instant now = clock.instant();
         long part = PARTS * done / Math.max(1, total);
-        if (firstSeen == null) {
-            firstSeen = now;
+        if (!unit.equals(currentUnit)) {
+            currentUnit = unit;
+            firstAdvance = null;
             firstDone = done;
             printedPart = part;
+        } else if (firstAdvance == null && done > firstDone) {
+            firstDone = done;
+            firstAdvance = now;
         }
         String status = (done + " of " + total + " " + unit + timeLeft(done, total, now) + "  " + details).strip();
         if (isTerminal) {
@@ -116,7 +125,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
         if (done <= firstDone || done >= total) {
             return "";
         }
-        double seconds = Duration.between(firstSeen, now).toMillis() / 1000.0;
+        double seconds = Duration.between(firstAdvance, now).toMillis() / 1000.0;
         return ", " + time((long) Math.ceil(seconds * (total - done) / (done - firstDone))) + " left";
     }
 

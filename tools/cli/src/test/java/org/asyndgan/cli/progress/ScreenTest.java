@@ -47,13 +47,15 @@ class ScreenTest {
     }
 
     @Test
-    void measuresTheRateOfAResumedRunFromItsFirstNewStep() {
+    void measuresTheRateFromTheFirstAdvance() {
         screen.stage("Training");
+        screen.progress("steps", 59, 100, "");
+        now = now.plusSeconds(60);
         screen.progress("steps", 60, 100, "");
         now = now.plus(TEN_SECONDS);
         screen.progress("steps", 80, 100, "");
 
-        assertThat(lines()).last().isEqualTo("[0:10]   80 of 100 steps, 0:10 left");
+        assertThat(lines()).last().isEqualTo("[1:10]   80 of 100 steps, 0:10 left");
     }
 
     @Test
@@ -61,12 +63,13 @@ class ScreenTest {
         var terminal = new Screen(new PrintStream(written, true, StandardCharsets.UTF_8), clock, true);
 
         terminal.progress("steps", 0, 100, "");
+        terminal.progress("steps", 10, 100, "");
         now = now.plus(TEN_SECONDS);
         terminal.progress("steps", 25, 100, "");
         terminal.note("Live page");
 
         assertThat(written.toString(StandardCharsets.UTF_8))
-                .contains("[######------------------] 25 of 100 steps, 0:30 left")
+                .contains("[######------------------] 25 of 100 steps, 0:50 left")
                 .endsWith("\r\033[K[0:10]   Live page\n")
                 .containsOnlyOnce("\n");
     }

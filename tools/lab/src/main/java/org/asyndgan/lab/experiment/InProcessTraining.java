@@ -70,8 +70,14 @@ public final class InProcessTraining implements AutoCloseable {
     public List<List<TrainingSample>> finish(ExperimentObserver observer) {
         for (int step = 1; step <= run.steps(); step++) {
             runTo(step);
-            observer.progress("steps", step, run.steps(), latestLoss());
+            long draftSteps = central.state().draftSteps();
+            if (step <= draftSteps) {
+                observer.progress("draft steps", step, draftSteps, latestLoss());
+            } else {
+                observer.progress("steps", step - draftSteps, run.steps() - draftSteps, latestLoss());
+            }
         }
+        observer.note("Generating the data set");
         List<SyntheticSample> samples = loops.publishSamples();
         warnings.stream().distinct().forEach(observer::note);
         List<List<TrainingSample>> cases = new ArrayList<>();

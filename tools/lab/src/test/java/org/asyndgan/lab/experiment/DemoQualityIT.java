@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class DemoQualityIT {
 
-    /** The demo prints 0.82. Another processor rounds differently, which acts like another seed. */
+    /** The demo prints about 0.81. Another processor rounds differently, which acts like another seed. */
     private static final double MIN_DICE = 0.78;
 
     @Test
