@@ -45,7 +45,7 @@ public final class SitePurge {
     public static void run(AuditLog log, String by, Consumer<String> out) {
         var purge = new SitePurge(log, out);
         try {
-            StateLock lock = StateLock.forPurge(log).orElseThrow(purge::inUse);
+            PurgeLock lock = PurgeLock.forPurge(log).orElseThrow(purge::inUse);
             try (lock) {
                 purge.removeAll();
             }

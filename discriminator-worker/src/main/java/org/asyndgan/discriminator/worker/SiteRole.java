@@ -99,7 +99,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SiteRuns runs;
     private final CaseCache cache;
     private final ApprovedFiles files;
-    private final Optional<StateLock> lock;
+    private final Optional<PurgeLock> lock;
     private final boolean servesOneRun;
 
     /** The result of the latest review. */
@@ -152,9 +152,9 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     }
 
     /** The worker also runs on a file system without locks, where a purge refuses to. */
-    private Optional<StateLock> lockState() {
+    private Optional<PurgeLock> lockState() {
         try {
-            return Optional.of(StateLock.forWorker(decisions.log()));
+            return Optional.of(PurgeLock.forWorker(decisions.log()));
         } catch (IOException e) {
             LOG.warn("Cannot lock folder={} because={}", state, FileErrors.reason(e));
             return Optional.empty();
@@ -163,7 +163,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     @PreDestroy
     void unlockState() {
-        lock.ifPresent(StateLock::close);
+        lock.ifPresent(PurgeLock::close);
     }
 
     /** Skips a start that repeats the latest entry, because the centre can force any number of restarts. */

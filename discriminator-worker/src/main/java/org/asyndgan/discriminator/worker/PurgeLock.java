@@ -12,17 +12,17 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.asyndgan.discriminator.approval.AuditLog;
 
 /** Keeps a site's workers and a purge of its state folder apart. The system releases the lock of a process that dies. */
-final class StateLock implements AutoCloseable {
+final class PurgeLock implements AutoCloseable {
 
     private final FileChannel file;
 
-    private StateLock(AuditLog log) throws IOException {
+    private PurgeLock(AuditLog log) throws IOException {
         this.file = FileChannel.open(log.sibling(".lock"), CREATE, WRITE);
     }
 
     /** Waits for a purge to end. Several workers of a site may run at once, so each locks only one random byte. */
-    static StateLock forWorker(AuditLog log) throws IOException {
-        var lock = new StateLock(log);
+    static PurgeLock forWorker(AuditLog log) throws IOException {
+        var lock = new PurgeLock(log);
         try {
             lock.file.lock(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), 1, /* shared= */ false);
             return lock;
@@ -33,8 +33,8 @@ final class StateLock implements AutoCloseable {
     }
 
     /** Locks all bytes; empty if a worker is running. */
-    static Optional<StateLock> forPurge(AuditLog log) throws IOException {
-        var lock = new StateLock(log);
+    static Optional<PurgeLock> forPurge(AuditLog log) throws IOException {
+        var lock = new PurgeLock(log);
         boolean isHeld = false;
         try {
             isHeld = lock.file.tryLock() != null;
