@@ -85,7 +85,7 @@ final class Canvas {
             double inset = shape.inset(old, axis);
             if (mask.length(axis) == 1 || (isAtStart && isAtEnd)) {
                 centre[axis] = mask.length(axis) / 2.0;
-            } else if (isAtStart || isAtEnd) {
+            } else if ((isAtStart || isAtEnd) && shape.staysAtEdge()) {
                 centre[axis] = isAtStart ? inset : mask.length(axis) - inset;
             }
         }
@@ -112,7 +112,7 @@ final class Canvas {
                 free++;
                 inHost += mask.labels[p] == old.host ? 1 : 0;
             } else {
-                blocked += p < 0 && !old.cuts.isEmpty() ? 0 : 1;
+                blocked += p < 0 && !old.cuts.isEmpty() && shape.staysAtEdge() ? 0 : 1;
             }
         }
         boolean isDetached = old.host != old.ground && (inHost < 0.1 * free || inHost > 0.6 * free);
@@ -138,6 +138,11 @@ final class Canvas {
 
         /** At most {@link #MAX_PROBES} points in it, as offsets from its centre in voxels. */
         List<double[]> probes();
+
+        /** Whether it is placed at the edge of the image if the piece that it replaces touches that edge. */
+        default boolean staysAtEdge() {
+            return true;
+        }
 
         /** The distance of its centre, in voxels, from an edge that cuts the piece that it replaces. */
         default double inset(Piece old, int axis) {

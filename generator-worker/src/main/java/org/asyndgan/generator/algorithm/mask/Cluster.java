@@ -65,6 +65,12 @@ final class Cluster implements Canvas.Shape {
         return probes;
     }
 
+    /** Most large clumps touch an edge somewhere. Placing them there would leave the middle of the image empty. */
+    @Override
+    public boolean staysAtEdge() {
+        return false;
+    }
+
     @Override
     public int[] paint(Voxels mask, double[] centre, IntPredicate isFree) {
         return IntStream.range(0, cells.size())

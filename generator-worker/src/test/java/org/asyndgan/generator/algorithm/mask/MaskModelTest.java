@@ -222,6 +222,31 @@ class MaskModelTest {
                 .isCloseTo(contacts(real, 1, 0) / (real.size() * area(real, 1)), withinPercentage(5));
     }
 
+    /** In a dense picture, most clumps touch an edge, although they reach far into the middle. */
+    @Test
+    void spreadsClumpsOverTheImageAsRealOnesAre() {
+        List<LabelMap> real = masks(random -> {
+                    List<Ellipse> all = Stream.generate(() -> Ellipse.sample(24, 24, 24, 3, random))
+                            .limit(36)
+                            .toList();
+                    return LabelMap.generate(
+                            SIDE, SIDE, 2, p -> all.stream().anyMatch(cell -> cell.distance(p) < 1) ? 1 : 0);
+                })
+                .subList(0, 20);
+
+        assertThat(shareInTheMiddle(mix(real, false))).isCloseTo(shareInTheMiddle(real), withinPercentage(15));
+    }
+
+    /** The share of the labelled pixels that lie within the middle half of both axes. */
+    private static double shareInTheMiddle(List<LabelMap> masks) {
+        return masks.stream()
+                .flatMapToInt(mask -> IntStream.range(0, mask.size()).filter(p -> mask.at(p) > 0))
+                .map(p ->
+                        Math.min(p / SIDE, p % SIDE) >= SIDE / 4 && Math.max(p / SIDE, p % SIDE) < 3 * SIDE / 4 ? 1 : 0)
+                .average()
+                .orElseThrow();
+    }
+
     @Test
     void keepsTouchingCellsApartByTheirBorders() {
         List<CaseMask> real = volumes(random -> {
