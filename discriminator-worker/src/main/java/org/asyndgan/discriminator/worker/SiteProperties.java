@@ -50,15 +50,19 @@ public record SiteProperties(
                 @Nullable
                 @Positive
                 Double privacyEpsilon,
-        @Flag(label = "D", value = "Delta of the privacy budget; should be well below 1 / number of units.")
+        @Flag(
+                        label = "D",
+                        value =
+                                "Delta of the privacy budget; should be well below 1 divided by the number of patients, or of images if they are the unit of privacy.")
                 @Bindable(defaultValue = "1e-5")
                 @Positive
                 @DecimalMax(value = "1", inclusive = false)
                 double privacyDelta,
-        @Flag("Unit of privacy. Defaults to PATIENT if all images have one. Without an id, each volume is a patient.")
+        @Flag(
+                        "Whether the privacy budget protects each image or each patient. The default is PATIENT if every image has a patient id; a volume without an id counts as a patient.")
                 @Nullable
                 PrivacyUnit privacyUnit,
-        @Flag("Expected number of units sampled per private step; all units if there are fewer.")
+        @Flag("Average number of patients, or of images if they are the unit of privacy, in each private step.")
                 @Bindable(defaultValue = "8")
                 @Min(1)
                 int privacyBatch,

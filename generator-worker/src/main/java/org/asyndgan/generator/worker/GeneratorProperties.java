@@ -17,7 +17,10 @@ public record GeneratorProperties(
                         value = "Sites allowed to join. On a restart, they are added to the run's existing sites.")
                 @Nullable
                 List<String> sites,
-        @Flag(label = "SITE", value = "Sites that the run neither trains with nor waits for while this flag is set.")
+        @Flag(
+                        label = "SITE",
+                        value =
+                                "Sites that the run neither trains with nor waits for while this flag is set. The masks of a site that has joined are still used; erase removes them.")
                 @Nullable
                 List<String> without,
         @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialised from the seed.")

@@ -44,7 +44,7 @@ public record RunSettings(
         @Help("Random seed; does not affect the sites' secret random numbers") long seed,
         @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
         @Help("Number of generator training steps, including those of the draft") long steps,
-        @Help("Number of images per site in each step") int batchSize,
+        @Help("Number of images in each batch that the refiner sends to a site") int batchSize,
         @Help("Learning rate of the generator") double learningRate,
         @Help("Adversarial loss function") AdversarialLoss loss,
         @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.asyndgan.generator.worker.GeneratorProperties;
@@ -18,6 +20,22 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Generates docs/settings.md from the commands' options, and fails if the page is out of date. */
 class SettingsPageTest {
+
+    private static final Map<String, String> WITHOUT_FLAG = Map.of(
+            "asyndgan.engine.backend",
+                    "The engine that computes the networks: `nd4j`, or `torch` in a build with [libtorch](gpu.md). Default: `nd4j`.",
+            "asyndgan.engine.device", "Where libtorch computes: `cpu` or `cuda`. Default: `cpu`.",
+            "asyndgan.http.allowed-hosts",
+                    "Further host names under which the worker's pages and metrics may be requested.",
+            "asyndgan.http.host", "The address on which the worker serves its pages and metrics. Default: `127.0.0.1`.",
+            "asyndgan.http.linger",
+                    "How long a finished worker keeps serving, so that its last metrics can be collected. Default: `0s`.",
+            "asyndgan.link.dangerously-allow-plain-text",
+                    "Allows unencrypted connections to other machines. Use it only in an isolated network.",
+            "asyndgan.link.kafka", "Properties of the Kafka clients, such as `security.protocol`.",
+            "asyndgan.link.registry-client", "Properties of the schema registry's client, such as its credentials.",
+            "asyndgan.site-page.dangerously-open-to-other-machines",
+                    "Lets other machines open a site's page, which shows real images.");
 
     private final StringBuilder page = new StringBuilder(
             """
@@ -57,7 +75,8 @@ or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknow
                 .map(Settings::nameOf)
                 .filter(name -> !listed.contains(name))
                 .sorted()
-                .forEach(name -> page.append("- `" + name + "`\n"));
+                .forEach(name -> page.append(
+                        "- `" + name + "`: " + Objects.requireNonNull(WITHOUT_FLAG.get(name), name) + "\n"));
         Path generated = Files.writeString(Path.of("target/settings.md"), page);
 
         assertThat(Path.of("../../docs/settings.md"))
