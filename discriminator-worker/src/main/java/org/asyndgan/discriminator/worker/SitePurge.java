@@ -84,16 +84,23 @@ public final class SitePurge {
             remove(list, "file names and patient ids");
         }
         remove(state.resolve("inspect.png"), "a contact sheet with real images");
+        // One folder can be of several kinds, because a dry run or an evaluation may be named after its run.
         for (Path folder : entries(state, name -> true)) {
             if (Files.isDirectory(folder.resolve("site-" + site))) {
                 remove(
                         folder.resolve("site-" + site),
                         "the denoiser and the discriminator of run " + folder.getFileName());
-            } else if (DryRun.hasWritten(folder)) {
-                remove(folder, "a dry run's masks and real images");
-            } else if (Files.exists(folder.resolve("results/settings.json"))) {
+            }
+            if (Files.exists(folder.resolve("results/settings.json"))) {
                 remove(folder.resolve("results"), "an evaluation's real images and scores per patient");
             }
+            if (DryRun.hasWritten(folder)) {
+                remove(folder, "a dry run's masks and real images");
+            }
+            keep(folder.resolve("report.html"), "an evaluation's report, which shows real images; delete it yourself");
+            keep(
+                    folder.resolve("segmenter"),
+                    "a segmentation trainer's U-Nets and its report, which shows real images; delete it yourself");
         }
     }
 
@@ -144,7 +151,7 @@ public final class SitePurge {
                     .undeliveredDecline(seen.run())
                     .ifPresent(advice -> out.accept("Run " + seen.run() + " is declined. " + advice));
         }
-        out.accept("Not touched: your data folder, backups, evaluation reports, and any dry run, evaluation or contact"
+        out.accept("Not touched: your data folder, backups, and any dry run, evaluation or contact"
                 + " sheet that is not directly in " + state + ". Only the centre can erase what the site has sent.");
         out.accept("While a run is open, a worker that starts caches the images that are then in the data folder.");
     }
