@@ -112,7 +112,7 @@ public final class LocalRun {
                         baselines) {
                     SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
                     synthetic.write(samples, run, List.of());
-                    screen.note("The data set is written, and ready to use: " + RunOutcome.shown(synthetic.path()));
+                    screen.note("The data set is written to " + RunOutcome.shown(synthetic.path()));
                     outcome = report(samples, trainUNets(read, samples));
                 }
             } finally {
