@@ -3,6 +3,7 @@ package org.asyndgan.generator.worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,8 @@ public final class GeneratorErasure {
             What cannot be removed:
               - The generator's weights keep what they have learnt from the site. Only a new run without it excludes that.
               - Copies of a data set, and networks trained on it: exported folders, and the trainer's state folder.
+              - The site's style in the generator file of a finished run, until that is made again, and in its copies.
+              - The profile that the site sent for planning. Delete that file yourself.
               - Backups of the brokers and of the state folder. Delete those yourself.
               - Previews in the memory of a running live page. Restart it.
               - The site's name, number of images, losses and gradient norms in the journal, events and logs.
@@ -65,20 +68,39 @@ public final class GeneratorErasure {
     /**
      * Erases the site from the named run, or else from all runs. Repeating the call completes an interrupted one.
      *
-     * @throws CodedException ADG-356 if no such run has the site, or the state folder is missing or cannot be changed
+     * @throws CodedException ADG-356 if no such run has the site, or the state folder is missing, lacks an unfinished
+     *     run, or cannot be changed
      */
     public void eraseFrom(Optional<String> name) {
         if (!Files.isDirectory(states)) {
             throw new CodedException(
                     ErrorCode.ERASURE_INCOMPLETE,
                     "There is no state folder " + states + ", so nothing was erased. Run this command on the"
-                            + " generator's machine, with its --state.");
+                            + " generator's machine, with its --state. If that folder was deleted, create an empty one.");
         }
         int erased = 0;
+        List<String> skipped = new ArrayList<>();
         try (RunCatalog catalog = new RunCatalog(link)) {
             for (RunStatus run : name.isPresent() ? List.of(catalog.require(name)) : catalog.runs()) {
-                erased += eraseFrom(run.settings()) ? 1 : 0;
+                if (!hasSite(run.settings())) {
+                    continue;
+                }
+                // A generator with another state folder could not save its state, and would lose its steps.
+                if (run.finished() || Files.isDirectory(stateOf(run.settings()))) {
+                    eraseFrom(run.settings());
+                    erased++;
+                } else {
+                    skipped.add(run.settings().name());
+                }
             }
+        }
+        if (!skipped.isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.ERASURE_INCOMPLETE,
+                    "Site " + site + " was not erased from the unfinished runs " + skipped + ", because " + states
+                            + " does not hold their state. Repeat the command with --run and that generator's --state."
+                            + " If the state was deleted, create the empty folder RUN/" + GeneratorWorker.NAME
+                            + " there; such a run cannot continue after the erasure.");
         }
         if (erased == 0) {
             throw new CodedException(
@@ -90,16 +112,22 @@ public final class GeneratorErasure {
         REMAINS.lines().forEach(lines);
     }
 
-    /** Returns whether the run had the site. */
-    private boolean eraseFrom(RunSettings run) {
-        Path state = states.resolve(run.name()).resolve(GeneratorWorker.NAME);
+    private Path stateOf(RunSettings run) {
+        return states.resolve(run.name()).resolve(GeneratorWorker.NAME);
+    }
+
+    private boolean hasSite(RunSettings run) {
+        try (SiteErasure topics = new SiteErasure(link, run)) {
+            return topics.marked().contains(site)
+                    || topics.involves(site)
+                    || membersIn(stateOf(run), run).containsKey(site);
+        }
+    }
+
+    private void eraseFrom(RunSettings run) {
+        Path state = stateOf(run);
         try (Resources resources = new Resources()) {
             SiteErasure topics = resources.add(new SiteErasure(link, run));
-            if (!topics.marked().contains(site)
-                    && !topics.involves(site)
-                    && !membersIn(state, run).containsKey(site)) {
-                return false;
-            }
             lines.accept("Run " + run.name() + ":");
             if (Files.isDirectory(state)) {
                 resources
@@ -112,7 +140,10 @@ public final class GeneratorErasure {
             topics.deleteRecords(site);
             note("Deleted the masks, manifests, batches, answers, events, dead letters and previews of " + site + ".");
             eraseSnapshots(state);
-            return true;
+            if (!SnapshotFolder.isUsed(state)) {
+                note("Without a snapshot, a run that has trained with the site can neither continue nor make its"
+                        + " data set or generator file again.");
+            }
         }
     }
 
@@ -131,7 +162,7 @@ public final class GeneratorErasure {
         if (run.generator().realMasks()) {
             topics.deleteSamples();
             note("Deleted the published data set, which had the site's real masks. The generator file remains, with"
-                    + " the site's style. Start the generator once more to make both again without the site.");
+                    + " the site's style. Start the generator once more to make both again from its last snapshot.");
         } else {
             note(
                     "The published data set and the generator file remain. They have the site's style, and new masks"

@@ -131,7 +131,7 @@ public final class GeneratorWorker implements WorkerRole {
         return results.resolve(run.name()).resolve(GeneratorFile.NAME);
     }
 
-    /** Whether an erasure has deleted the data set. */
+    /** Whether an erasure has deleted the data set, and no generator has completed the new one. */
     private boolean awaitsSamples(RunSettings run) {
         try (SiteErasure topics = new SiteErasure(link, run)) {
             return topics.awaitsSamples();
@@ -299,6 +299,10 @@ public final class GeneratorWorker implements WorkerRole {
         private int rebuild() {
             if (!loop.isFinished()) {
                 throw notRebuilt(run, "Its journal ends before the last step.", null);
+            }
+            if (Files.exists(generatorFile(run)) && loop.canPublish()) {
+                // The old file has the erased site's style, and would pass for current once the data set is complete.
+                loop.generatorFile().writeTo(generatorFile(run));
             }
             if (!topics.erased().isEmpty() && !loop.publishSamples()) {
                 throw notRebuilt(run, "Too few of the sites that the generator has learnt are left.", null);

@@ -29,6 +29,7 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.kafka.BrokerSettings;
 import org.asyndgan.kafka.RegistrySettings;
+import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
@@ -172,6 +173,8 @@ class GeneratorWorkerIT {
         Running goes = site(gone, Map.of(), Map.of());
         Running first = generator("one", Map.of(SITES, "mercy,gone"), TINY);
         until(() -> gone.latestStep == 2, first, stays, goes);
+        var elsewhere = new GeneratorErasure(link(), results, new SiteId("gone"), line -> {});
+        assertThatThrownBy(() -> elsewhere.eraseFrom(Optional.empty())).hasMessageContainingAll("[one]", "(ADG-356)");
         first.stop();
         goes.stop();
         try (TopicProvisioner topics = new TopicProvisioner(link().broker())) {
@@ -199,10 +202,25 @@ class GeneratorWorkerIT {
         List<String> lines = new ArrayList<>();
         var erasure = new GeneratorErasure(link(), state, new SiteId("gone"), lines::add);
 
+        SyntheticSample first = samples().get(0);
         erasure.eraseFrom(Optional.empty());
         assertThat(samples()).isEmpty();
         assertThat(String.join("\n", lines)).contains("Deleted the published data set", "What cannot be removed");
 
+        // An erasure that was killed between deleting a topic and creating it again.
+        RunSettings run = settings();
+        try (TopicProvisioner topics = new TopicProvisioner(link().broker())) {
+            topics.delete(List.of(link().topics(run).samples()));
+        }
+        erasure.eraseFrom(Optional.empty());
+        // A generator that was killed after the first of the samples.
+        try (GeneratorLink killed = new GeneratorLink(link(), run, List.of(new SiteId("mercy")))) {
+            killed.publishSamples(List.of(first));
+        }
+        ends(generator("one", Map.of(), Map.of()), Worker.DONE);
+        assertThat(samples()).hasSize(5);
+
+        erasure.eraseFrom(Optional.empty());
         ends(generator("one", Map.of(), Map.of()), Worker.DONE);
         erasure.eraseFrom(Optional.of("one"));
         assertThat(samples())
@@ -217,10 +235,14 @@ class GeneratorWorkerIT {
                 .hasMessageContainingAll("typo", "(ADG-356)");
     }
 
+    private RunSettings settings() {
+        try (RunCatalog catalog = new RunCatalog(link())) {
+            return catalog.require(Optional.empty()).settings();
+        }
+    }
+
     private List<SyntheticSample> samples() {
-        try (RunCatalog catalog = new RunCatalog(link());
-                RunTail<SyntheticSample> samples = RunTail.samples(
-                        link(), catalog.require(Optional.empty()).settings())) {
+        try (RunTail<SyntheticSample> samples = RunTail.samples(link(), settings())) {
             List<SyntheticSample> published = new ArrayList<>();
             samples.readToEnd(published::add);
             return published;

@@ -23,6 +23,7 @@ import org.asyndgan.kafka.log.TopicProvisioner;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SyntheticSample;
 
 /**
  * Removes a site from the topics of one run, and tells which sites are gone.
@@ -86,9 +87,21 @@ public final class SiteErasure implements AutoCloseable {
         SiteLink.essentialTopics(topics, site).forEach(reader::require);
     }
 
-    /** Whether the topic of the data set exists and is empty. */
+    /** Whether the topic of the data set exists, and is empty or ends in the middle of a data set. */
     public boolean awaitsSamples() {
-        return reader.exists(topics.samples()) && reader.end(topics.samples()) == 0;
+        if (!reader.exists(topics.samples())) {
+            return false;
+        }
+        long end = reader.end(topics.samples());
+        if (reader.start(topics.samples()) == end) {
+            return end == 0;
+        }
+        return sampleAt(end - 1).filter(last -> last.index() + 1 < last.count()).isPresent();
+    }
+
+    private Optional<SyntheticSample> sampleAt(long offset) {
+        return reader.at(topics.samples(), offset).flatMap(record -> registry.read(topics.samples(), record.value())
+                .valid());
     }
 
     /** Whether the site has a topic in this run, or the journal names it. */
@@ -102,9 +115,7 @@ public final class SiteErasure implements AutoCloseable {
         if (!reader.exists(topic) || reader.start(topic) == reader.end(topic)) {
             return false;
         }
-        int first = reader.at(topic, reader.start(topic))
-                .flatMap(record ->
-                        registry.read(topics.samples(), record.value()).valid())
+        int first = sampleAt(reader.start(topic))
                 .map(sample -> sample.origin().revision())
                 .orElse(0);
         // Without the journal, nothing shows that the site was left out.
@@ -131,6 +142,12 @@ public final class SiteErasure implements AutoCloseable {
     public void deleteRecords(SiteId site) {
         try (TopicProvisioner provisioner = new TopicProvisioner(link.broker())) {
             provisioner.delete(topics.ofSite(site));
+            if (reader.exists(topics.journal())) {
+                // An earlier erasure may have been interrupted while it was emptying one of these.
+                provisioner.provision(Stream.<Topic<?>>of(topics.samples(), topics.previews(), topics.dead())
+                        .filter(topic -> !reader.exists(topic))
+                        .toList());
+            }
         }
         // Previews are large, and the generator makes new ones.
         if (holds(topics.previews(), preview -> preview.site().equals(site))) {
