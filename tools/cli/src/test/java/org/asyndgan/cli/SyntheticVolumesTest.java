@@ -118,7 +118,9 @@ class SyntheticVolumesTest {
     private static TestVolume.Values labels(int patient) {
         return (x, y, z) -> {
             double distance = Math.hypot(Math.hypot(x - 17 - patient, y - 20 - patient % 5), 1.5 * (z - 3));
-            return distance < 3.5 && patient % 3 == 0 ? CORE : distance < 6 + patient % 3 ? LESION : 0;
+            return distance < 2.9 && (patient % 3 == 0 || patient == 7)
+                    ? CORE
+                    : distance < 6 + patient % 3 ? LESION : 0;
         };
     }
 
