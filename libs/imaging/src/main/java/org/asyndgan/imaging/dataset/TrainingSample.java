@@ -58,13 +58,6 @@ public record TrainingSample(FloatTensor image, LabelMap labels, Unlabelled unla
         return transformed(crop::of, crop::of);
     }
 
-    /** The smallest set of patches that covers the sample. */
-    public List<TrainingSample> tiles(int side) {
-        return Crop.grid(labels.height(), labels.width(), side).stream()
-                .map(this::cropped)
-                .toList();
-    }
-
     /** The sample with its image quantised to 8 bits, like synthetic images. */
     public TrainingSample inEightBits() {
         return withImage(EightBit.rounded(image));
