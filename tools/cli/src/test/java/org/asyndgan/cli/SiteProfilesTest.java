@@ -411,7 +411,9 @@ class SiteProfilesTest {
         assertThat(run.image().spacing())
                 .isEqualTo(12.2)
                 .isEqualTo(settings().image().spacing());
-        assertThat(folder.resolve("a.json")).content().contains("\"fieldOfView\" : 435.2");
+        // 13.6 · 32 mm is raised three times by a tenth, until the widest scan of 544 mm fits.
+        assertThat(folder.resolve("a.json")).content().contains("\"fieldOfView\" : 579.2512");
+        assertThat(run.image().size() * run.image().spacing()).isGreaterThanOrEqualTo(544);
         assertThat(run.image().sliceSpacing()).isEqualTo(10);
         // (70 + 4 · 9) / 5, rounded up to one digit.
         assertThat(run.image().channels()).containsExactly("PET:fixed:0..30");

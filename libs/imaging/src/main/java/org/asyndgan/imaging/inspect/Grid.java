@@ -15,7 +15,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param planes the number of cases by the plane of their slices
  * @param pixelSpacing the median side of a pixel
  * @param sliceSpacing the median distance between slices
- * @param fieldOfView the side of the square that all cases fit into, except for outliers, before it is {@linkplain #averagedOver averaged}
+ * @param fieldOfView the side of the square that all cases fit into, except for outliers
  * @param aspect the median ratio of the longer to the shorter side
  * @param shorterSide the median in pixels, which the last two components enclose
  */
@@ -36,6 +36,8 @@ public record Grid(
     private static final double USUAL_CASES = 0.9;
 
     private static final double MAX_EXCESS = 1.5;
+
+    private static final double WIDENING = 1.1;
 
     public Grid {
         SiteProfile.requireRange("the number of planes", planes.size(), 1, Plane.values().length);
@@ -98,11 +100,20 @@ public record Grid(
                 planes,
                 mean.applyAsDouble(Grid::pixelSpacing),
                 mean.applyAsDouble(Grid::sliceSpacing),
-                mean.applyAsDouble(Grid::fieldOfView),
+                covering(mean.applyAsDouble(Grid::fieldOfView)),
                 mean.applyAsDouble(Grid::aspect),
                 (int) Math.round(mean.applyAsDouble(Grid::shorterSide)),
                 minShorterSide,
                 maxShorterSide);
+    }
+
+    /** Widens an averaged field of view in coarse steps, so that it crops no case and still is no case's own. */
+    private double covering(double averaged) {
+        double side = averaged;
+        while (side < rounded(fieldOfView)) {
+            side *= WIDENING;
+        }
+        return rounded(side);
     }
 
     /** Omits the smallest and the largest size, which are those of single cases. */
