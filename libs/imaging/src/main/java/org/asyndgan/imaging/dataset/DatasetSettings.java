@@ -38,8 +38,8 @@ public record DatasetSettings(
                     + imageSize + " or more, or to 0 for the native resolution");
         }
         if (plane != Plane.NONE && spacing == 0) {
-            throw new IllegalArgumentException(
-                    "A run on volumes needs --image-spacing, the pixel size in mm;" + " `asyndgan inspect` suggests one");
+            throw new IllegalArgumentException("A run on volumes needs --image-spacing, the pixel size in mm;"
+                    + " `asyndgan inspect` suggests one");
         }
     }
 
