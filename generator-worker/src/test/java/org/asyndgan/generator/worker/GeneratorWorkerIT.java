@@ -347,12 +347,16 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void aStopInterruptsPublishingAndLeavesTheRunOpen() {
+    void anErasureRestartsPublishingAndAStopInterruptsItAndLeavesTheRunOpen() {
+        site(new ScriptedSite("gone"), Map.of(), Map.of());
         Running site = site(mercy, Map.of(), Map.of());
         Map<String, Object> endless = new HashMap<>(TINY);
         endless.put("generator.samples", 100_000);
-        Running generator = generator("one", Map.of(SITES, "mercy"), endless);
+        Running generator = generator("one", Map.of(SITES, "mercy,gone"), endless);
         until(() -> generator.waitingFor().contains("publishing"), generator, site);
+
+        new GeneratorErasure(link(), state, new SiteId("gone"), line -> {}).eraseFrom(Optional.empty());
+        until(() -> !samples().isEmpty(), generator, site);
 
         generator.stop();
 
@@ -360,6 +364,8 @@ class GeneratorWorkerIT {
         try (RunCatalog catalog = new RunCatalog(link())) {
             assertThat(catalog.isFinished("one")).isFalse();
         }
+        assertThat(samples().get(0).index()).isZero();
+        assertThat(samples()).allMatch(sample -> sample.origin().withdrawals().size() == 1);
     }
 
     @Test

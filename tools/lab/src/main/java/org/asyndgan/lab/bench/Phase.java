@@ -25,7 +25,7 @@ enum Phase {
     int shareOf(int total) {
         int others = total - values().length;
         int before = Stream.of(values())
-                .limit(ordinal())
+                .takeWhile(phase -> phase != this)
                 .mapToInt(phase -> phase.percent)
                 .sum();
         return 1 + others * (before + percent) / 100 - others * before / 100;
