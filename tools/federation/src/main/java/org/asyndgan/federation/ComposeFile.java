@@ -56,7 +56,7 @@ final class ComposeFile {
                 volumes: ["./broker:/mnt/shared/config:ro", "./servers/broker:/var/lib/kafka/data"]
                 healthcheck: &health
                   test: ["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/{broker-port}"]
-                  interval: 3s
+                  interval: 5s
                   start_period: 5m
 
               # The registry has no access control, so it publishes no port.
