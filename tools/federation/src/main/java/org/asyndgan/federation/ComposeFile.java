@@ -26,7 +26,7 @@ final class ComposeFile {
             # provision rewrites this file, so put your own changes into compose.override.yml.
 
             x-server: &server
-              user: "{owner}"
+              user: "{uid}:{gid}"
               read_only: true
               cap_drop: [ALL]
               security_opt: ["no-new-privileges:true"]
@@ -47,7 +47,7 @@ final class ComposeFile {
                 image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
                 network_mode: host
                 stop_grace_period: 1m
-                tmpfs: ["/tmp:exec,mode=1777", "/opt/kafka/config:mode=1777", "/opt/kafka/logs:mode=1777"]
+                tmpfs: ["/tmp:exec,mode=1777", "/opt/kafka/config:uid={uid}", "/opt/kafka/logs:uid={uid}"]
                 environment:
                   CLUSTER_ID: "{cluster}"
                   KAFKA_LOG_DIRS: /var/lib/kafka/data
@@ -67,6 +67,8 @@ final class ComposeFile {
                 environment:
                   # Keeps the schemas in a file instead of in memory.
                   QUARKUS_DATASOURCE_JDBC_URL: "jdbc:h2:file:/data/registry"
+                  # With the default of 5 seconds, the registry fails to start on a busy machine.
+                  QUARKUS_DATASOURCE_JDBC_ACQUISITION_TIMEOUT: 60s
                   REGISTRY_CCOMPAT_USE_CANONICAL_HASH: "true"
                 volumes: ["./servers/registry:/data"]
                 healthcheck:
@@ -100,7 +102,8 @@ final class ComposeFile {
     /** Writes the file, and creates the servers' data folders, which Docker would create with root as their owner. */
     static void write(Path folder, FederationAddresses addresses, Authority authority) {
         String text = TEMPLATE.replace("{name}", addresses.name())
-                .replace("{owner}", Secrets.owner(folder.resolve(FederationFile.FILE)))
+                .replace("{uid}", Secrets.owner(folder.resolve(FederationFile.FILE), "uid"))
+                .replace("{gid}", Secrets.owner(folder.resolve(FederationFile.FILE), "gid"))
                 .replace("{cluster}", clusterId(authority))
                 .replace("{broker-port}", Integer.toString(addresses.brokerPort()))
                 .replace("{proxy-port}", Integer.toString(addresses.proxyPort()));

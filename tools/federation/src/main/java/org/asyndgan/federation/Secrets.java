@@ -58,10 +58,10 @@ final class Secrets {
         }
     }
 
-    /** Returns the numeric {@code UID:GID} of a file that this class has written. */
-    static String owner(Path file) {
+    /** Returns the numeric {@code uid} or {@code gid} of a file that this class has written. */
+    static String owner(Path file, String id) {
         try {
-            return Files.getAttribute(file, "unix:uid") + ":" + Files.getAttribute(file, "unix:gid");
+            return Files.getAttribute(file, "unix:" + id).toString();
         } catch (IOException e) {
             throw notWritten(file, e);
         }
