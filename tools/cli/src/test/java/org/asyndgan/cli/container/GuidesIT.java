@@ -139,6 +139,7 @@ class GuidesIT {
         Command generator = start(next(centreGuide, "asyndgan generator"));
         Awaitility.await()
                 .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
                 .until(() -> !generator.process().isAlive()
                         || generator.log().contains("site=mercy state=awaiting approval"));
         assertThat(generator.log()).contains("site=mercy state=awaiting approval");
