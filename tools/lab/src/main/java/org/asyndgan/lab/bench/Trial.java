@@ -20,6 +20,8 @@ import org.asyndgan.cli.run.LocalReplay;
 import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.Resources;
+import org.asyndgan.kafka.TransportException;
+import org.asyndgan.kafka.codec.Topic;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.RunTail;
@@ -101,11 +103,25 @@ final class Trial {
                         .lines()
                         .filter(line -> line.contains(TRAINING))
                         .count();
-            case MASKS -> offsets.end(topics.masks(new SiteId(TinyRun.LARGEST_SITE)));
+            case MASKS -> end(topics.masks(new SiteId(TinyRun.LARGEST_SITE)));
             case DRAFT, REFINER -> step;
-            case PUBLISHING -> offsets.end(topics.samples());
+            case PUBLISHING -> end(topics.samples());
             case UNET -> unetStep;
         };
+    }
+
+    /** Like the workers, waits for a broker that is slow to answer, as after its restart. */
+    private long end(Topic<?> topic) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return offsets.end(topic);
+            } catch (TransportException e) {
+                if (!e.isRetriable() || stop.isRequested() || System.nanoTime() - start > MAX_STALL.toNanos()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** The phase that the run is in, by its topics. */
