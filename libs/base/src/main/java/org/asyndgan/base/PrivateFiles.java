@@ -25,7 +25,7 @@ public final class PrivateFiles {
     public static Path createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Path parent = folder.toAbsolutePath().getParent();
-            if (!Files.isDirectory(parent)) {
+            if (!Files.exists(parent)) {
                 Files.createDirectories(parent);
             }
             Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(FOLDER));
