@@ -235,7 +235,7 @@ public final class GeneratorWorker implements WorkerRole {
         private void checkInterruption() {
             context.checkStop();
             if (isRecovered && lock.isRequested()) {
-                context.reopen();
+                throw context.reopening();
             }
         }
 
@@ -269,13 +269,13 @@ public final class GeneratorWorker implements WorkerRole {
         public int pollOnce() {
             if (lock.isRequested()) {
                 loop.replaceSnapshot();
-                context.reopen();
+                throw context.reopening();
             }
             try {
                 return isFinished ? rebuild() : advance();
             } catch (TransportException e) {
                 if (e.code() == ErrorCode.TOPIC_MISSING && !topics.erased().containsAll(erasedSites(run))) {
-                    context.reopen();
+                    throw context.reopening();
                 }
                 throw e;
             }

@@ -85,9 +85,9 @@ public final class RunContext implements AutoCloseable {
         }
     }
 
-    /** Abandons the task, so that the worker closes this context and opens the run again, as after a crash. */
-    public void reopen() {
-        throw new Reopened();
+    /** Returns what a task throws so that the worker closes this context and opens the run again, as after a crash. */
+    public RuntimeException reopening() {
+        return new Reopened();
     }
 
     @Override
