@@ -17,9 +17,10 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param root folder for images and runs
  * @param properties worker properties, keyed by full name, such as {@code asyndgan.engine.backend}
+ * @param side of the image files, in pixels; the networks see them at 16
  * @param casesOfLargest the number of images at the last site; the first has 20
  */
-record TinyRun(Path root, RunSettings settings, Map<String, String> properties, int casesOfLargest) {
+record TinyRun(Path root, RunSettings settings, Map<String, String> properties, int side, int casesOfLargest) {
 
     /** JVM options for fast start-up, which dominates these workers' CPU time. */
     static final List<String> JAVA = List.of("-Xmx256m", "-Xms128m", "-XX:TieredStopAtLevel=1");
@@ -40,16 +41,19 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties, 
                 .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
                 .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))
                 .with(Map.of("segmentation.width", 4, "segmentation.depth", 2));
-        return new TinyRun(root, settings, properties, 40);
+        return new TinyRun(root, settings, properties, 32, 40);
     }
 
     TinyRun with(String path, Object value) {
-        return new TinyRun(root, settings.with(path, value), properties, casesOfLargest);
+        return new TinyRun(root, settings.with(path, value), properties, side, casesOfLargest);
     }
 
-    /** Gives the largest site so many masks that it shares them in several writes, between which it can be killed. */
+    /**
+     * Gives the largest site so many masks that it shares them in several writes, between which it can be killed. Its
+     * images are not resized: among so many, a blurred edge would match an honest answer's and raise a copy alarm.
+     */
     TinyRun withManyMasks() {
-        return new TinyRun(root, settings, properties, 500);
+        return new TinyRun(root, settings, properties, 16, 500);
     }
 
     Path runs() {
@@ -65,7 +69,7 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties, 
     ManagedWorkers workers(LocalStack stack) {
         Path images = root.resolve("images");
         for (int i = 0; i < SITES.size(); i++) {
-            Squares.write(images.resolve(SITES.get(i)), 32, i == 0 ? 20 : casesOfLargest, new SplittableRandom(i));
+            Squares.write(images.resolve(SITES.get(i)), side, i == 0 ? 20 : casesOfLargest, new SplittableRandom(i));
         }
         ClassArchive.ofWorkers().make(); // these workers are restarted many times
         return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
