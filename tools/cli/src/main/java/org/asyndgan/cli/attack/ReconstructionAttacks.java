@@ -153,6 +153,9 @@ final class ReconstructionAttacks {
                             .map(image -> Picture.of(image, site.run().isRgb(), "reconstruction"))
                             .toList());
         }
-        return Picture.legend(ClassColours.of(site.run(), real.get(0).labels()), site.run()) + Html.pictures(rows);
+        String legend = real.isEmpty()
+                ? ""
+                : Picture.legend(ClassColours.of(site.run(), real.get(0).labels()), site.run());
+        return legend + Html.pictures(rows);
     }
 }
