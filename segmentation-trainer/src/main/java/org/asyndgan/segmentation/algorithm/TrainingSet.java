@@ -18,6 +18,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     public static final TrainingSet REAL_ALL = new TrainingSet(Kind.REAL_ALL, List.of());
     public static final TrainingSet FEDAVG = new TrainingSet(Kind.FEDAVG, List.of());
     public static final TrainingSet DRAFT = new TrainingSet(Kind.DRAFT, List.of());
+    public static final TrainingSet REAL_MASKS = new TrainingSet(Kind.REAL_MASKS, List.of());
     public static final TrainingSet POOLED_GAN = new TrainingSet(Kind.POOLED_GAN, List.of());
     public static final TrainingSet ASYNDGAN = new TrainingSet(Kind.ASYNDGAN, List.of());
 
@@ -99,7 +100,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     public Optional<TrainingSet> synthetic() {
         return switch (kind) {
             case REAL_ALL, OWN, FEDAVG, CONTROL -> Optional.empty();
-            case DRAFT, POOLED_GAN, ASYNDGAN -> Optional.of(this);
+            case DRAFT, REAL_MASKS, POOLED_GAN, ASYNDGAN -> Optional.of(this);
             case BOTH -> Optional.of(ASYNDGAN);
         };
     }
@@ -123,6 +124,8 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         FEDAVG("fedavg", "federated training"),
         /** The generator's drafts, without the refiner. */
         DRAFT("draft", "drafts"),
+        /** The images that AsynDGAN's generator makes for the patients' own masks, instead of new ones. */
+        REAL_MASKS("with-real-masks", "synthetic images for real masks"),
         /** The images of one GAN that was trained on the pooled real images. */
         POOLED_GAN("syn-all", "pooled generator"),
         /** AsynDGAN's synthetic images only. */

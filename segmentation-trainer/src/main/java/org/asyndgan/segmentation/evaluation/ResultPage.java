@@ -68,6 +68,7 @@ public record ResultPage(
             case FEDAVG ->
                 "The sites train one U-Net on their real images by averaging its weights (FedAvg). They divide the steps among them.";
             case DRAFT -> "The synthetic images before the refiner, the generator’s second stage, adds detail.";
+            case REAL_MASKS -> "The images of the same generator for the patients’ own masks, instead of new ones.";
             case POOLED_GAN -> "The images of a generator that was trained on all real images in one place.";
             case OWN -> "The real images of that site alone.";
             case BOTH -> "First the synthetic data set (pre-training), and then the real images of that site.";

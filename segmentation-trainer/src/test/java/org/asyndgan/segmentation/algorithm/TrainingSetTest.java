@@ -32,7 +32,7 @@ class TrainingSetTest {
         assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
                 .hasMessageContainingAll(
                         "real-xx",
-                        "real-all, real-cs, real-du, fedavg, draft, syn-all, asyndgan, asyndgan+real-cs",
+                        "real-all, real-cs, real-du, fedavg, draft, with-real-masks, syn-all, asyndgan, asyndgan+real-cs",
                         "ADG-621");
     }
 }

@@ -117,7 +117,7 @@ public final class Experiment {
         }
         RunSettings run = folds.get(fold).run().with("seed", seed);
         Comparison comparison = new Comparison(folds.get(fold).with(run), set -> folderOf(set, fold), missing);
-        var sources = new SyntheticSources(folds.get(fold).with(run), ofFold(folder, fold), comparison.real());
+        var sources = new SyntheticSources(folds.get(fold).with(run), ofFold(folder, fold), comparison.real(), missing);
         String trial = "seed " + seed + (folds.size() > 1 ? ", fold " + (fold + 1) : "");
         long steps = run.segmentation().steps();
         for (TrainingSet set : missing) {
@@ -214,6 +214,7 @@ public final class Experiment {
                 section(TrainingSet.ASYNDGAN),
                 section(TrainingSet.POOLED_GAN),
                 section(TrainingSet.DRAFT),
+                section(TrainingSet.REAL_MASKS),
                 traffic.rows().isEmpty() ? "" : Html.details("Traffic", traffic.html(), Html.note(TRAFFIC_NOTE)),
                 Html.details("Settings", new TextTable(List.of("setting", "value"), described).html()));
         List<String> alarms = folds.get(0).epsilon().isPresent()

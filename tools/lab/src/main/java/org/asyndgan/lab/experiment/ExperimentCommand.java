@@ -78,6 +78,7 @@ public final class ExperimentCommand implements Runnable {
             split = ",",
             description =
                     "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), draft (no refiner),"
+                            + " with-real-masks (the same generator, but no new masks),"
                             + " syn-all (one GAN with one style for the pooled images),"
                             + " asyndgan, asyndgan+real-SITE, real-all+real-SITE (its control). The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");

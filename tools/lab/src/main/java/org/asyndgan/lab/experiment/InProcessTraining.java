@@ -9,6 +9,9 @@ import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
+import org.asyndgan.generator.algorithm.dataset.MaskProgress;
+import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -66,9 +69,9 @@ public final class InProcessTraining implements AutoCloseable {
         loops.runTo(step);
     }
 
-    /** Trains to the last step and returns the slices of each synthetic case, quantised to 8 bits. */
-    public List<List<TrainingSample>> finish(ExperimentObserver observer) {
-        for (int step = 1; step <= run.steps(); step++) {
+    /** Trains up to a step, and reports the progress of each stage. */
+    void runTo(long last, ExperimentObserver observer) {
+        for (long step = central.version().step() + 1; step <= last; step++) {
             runTo(step);
             long draftSteps = central.state().draftSteps();
             if (step <= draftSteps) {
@@ -77,9 +80,27 @@ public final class InProcessTraining implements AutoCloseable {
                 observer.progress("steps", step - draftSteps, run.steps() - draftSteps, latestLoss());
             }
         }
+    }
+
+    /** Trains to the last step and returns the slices of each synthetic case, quantised to 8 bits. */
+    public List<List<TrainingSample>> finish(ExperimentObserver observer) {
+        runTo(run.steps(), observer);
         observer.note("Generating the data set");
         List<SyntheticSample> samples = loops.publishSamples();
         warnings.stream().distinct().forEach(observer::note);
+        return casesOf(samples);
+    }
+
+    /** Generates the data set that the run would publish if it ended now, with real or new masks. Training can go on. */
+    List<List<TrainingSample>> generate(boolean hasRealMasks) {
+        var planner =
+                new DatasetPlanner(run.with("generator.realMasks", hasRealMasks), central.masks(), MaskProgress.NONE);
+        List<SyntheticSample> samples = new ArrayList<>();
+        new SyntheticDataset(central, planner).samples(samples::addAll);
+        return casesOf(samples);
+    }
+
+    private static List<List<TrainingSample>> casesOf(List<SyntheticSample> samples) {
         List<List<TrainingSample>> cases = new ArrayList<>();
         for (SyntheticSample sample : samples) {
             if (sample.slice() == 0) {

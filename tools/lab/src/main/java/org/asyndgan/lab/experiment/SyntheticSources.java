@@ -1,9 +1,12 @@
 package org.asyndgan.lab.experiment;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
@@ -54,35 +57,57 @@ final class SyntheticSources {
     private final RunSettings run;
     private final ResultFolder folder;
     private final SegmentationData real;
+    private final Set<TrainingSet> wanted;
 
-    SyntheticSources(ExperimentSettings settings, ResultFolder folder, SegmentationData real) {
+    /** The synthetic samples of all {@code sets} come from one training of AsynDGAN, apart from the pooled GAN's. */
+    SyntheticSources(ExperimentSettings settings, ResultFolder folder, SegmentationData real, List<TrainingSet> sets) {
         this.settings = settings;
         this.run = settings.run();
         this.folder = folder;
         this.real = real;
+        this.wanted = sets.stream().flatMap(set -> set.synthetic().stream()).collect(Collectors.toSet());
     }
 
-    /** Returns the samples of a {@linkplain TrainingSet#synthetic source}; {@code trial} names the seed and fold. */
+    /** Returns the samples of a set's {@linkplain TrainingSet#synthetic source}; {@code trial} names the seed and fold. */
     List<TrainingSample> synthetic(TrainingSet source, String trial, ExperimentObserver observer) {
-        String file = "pairs/" + source.name() + "-seed" + run.seed() + ".json";
-        StoredCase[] stored = folder.computeIfAbsent(file, StoredCase[].class, () -> trainGan(source, trial, observer));
+        if (isMissing(source)) {
+            boolean isPooled = source.equals(TrainingSet.POOLED_GAN);
+            observer.stage(trial + ": GAN " + (isPooled ? source : TrainingSet.ASYNDGAN).name());
+            try (InProcessTraining training = isPooled ? pooledGan() : asyndgan()) {
+                training.denoiserVerdicts().forEach(observer::note);
+                if (isPooled) {
+                    store(source, training.finish(observer), training, observer);
+                } else {
+                    storeMissingSets(training, observer);
+                }
+                training.copyCheckResults().forEach(observer::note);
+            }
+        }
+        StoredCase[] stored = folder.find(fileOf(source), StoredCase[].class).orElseThrow();
         return new LazyList<>(stored.length, i -> stored[i].decode(run));
     }
 
-    private StoredCase[] trainGan(TrainingSet gan, String trial, ExperimentObserver observer) {
-        observer.stage(trial + ": GAN " + gan.name());
-        try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN)
-                ? pooledGan()
-                : asyndgan(gan.equals(TrainingSet.DRAFT) ? withoutRefiner() : run)) {
-            training.denoiserVerdicts().forEach(observer::note);
-            List<List<TrainingSample>> cases = training.finish(observer);
-            List<TrainingSample> samples = cases.stream().flatMap(List::stream).toList();
-            if (cases.size() < samples.size()) {
-                observer.note(new VolumeComparison(run, cases, realVolumes()).describe());
-            }
-            training.copyCheckResults().forEach(observer::note);
-            return store(gan, samples, training.losses(), training.exchanged(), observer);
+    private void storeMissingSets(InProcessTraining training, ExperimentObserver observer) {
+        if (isMissing(TrainingSet.DRAFT)) {
+            // After its first step, the refiner still changes almost nothing.
+            training.runTo(run.draftSteps() + 1, observer);
+            store(TrainingSet.DRAFT, training.generate(run.generator().realMasks()), training, observer);
         }
+        if (isMissing(TrainingSet.ASYNDGAN)) {
+            store(TrainingSet.ASYNDGAN, training.finish(observer), training, observer);
+        }
+        if (isMissing(TrainingSet.REAL_MASKS)) {
+            training.runTo(run.steps(), observer);
+            store(TrainingSet.REAL_MASKS, training.generate(/* hasRealMasks= */ true), training, observer);
+        }
+    }
+
+    private boolean isMissing(TrainingSet source) {
+        return wanted.contains(source) && !Files.exists(folder.path().resolve(fileOf(source)));
+    }
+
+    private String fileOf(TrainingSet source) {
+        return "pairs/" + source.name() + "-seed" + run.seed() + ".json";
     }
 
     private List<List<TrainingSample>> realVolumes() {
@@ -91,20 +116,23 @@ final class SyntheticSources {
                 .toList());
     }
 
-    private StoredCase[] store(
+    private void store(
             TrainingSet source,
-            List<TrainingSample> samples,
-            List<Curve> losses,
-            Map<String, ExchangedBytes> exchanged,
+            List<List<TrainingSample>> cases,
+            InProcessTraining training,
             ExperimentObserver observer) {
+        List<TrainingSample> samples = LazyList.concat(cases);
+        if (cases.size() < samples.size()) {
+            observer.note(source.name() + ": " + new VolumeComparison(run, cases, realVolumes()).describe());
+        }
         StoredCase[] stored = samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
         List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
         GanResult result = new GanResult(
-                losses,
+                training.losses(),
                 KernelDistance.of(features(real.training()), features(samples)),
                 Picture.masksOf(shown, run),
                 Picture.imagesOf(shown, run.isRgb(), "synthetic"),
-                exchanged,
+                training.exchanged(),
                 Stream.of(stored)
                         .mapToLong(one -> (long) one.image.length + one.labels.length)
                         .sum());
@@ -113,7 +141,7 @@ final class SyntheticSources {
                 List.of(EvenlySpaced.of(real.training(), SHEET_CANDIDATES), EvenlySpaced.of(samples, SHEET_CANDIDATES));
         folder.write(GanResult.sheet(source, run.seed()), file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
         observer.note(source.name() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
-        return stored;
+        folder.writeJson(fileOf(source), stored);
     }
 
     /** The kernel distance takes quadratic time, so it is computed on a subset. */
@@ -129,12 +157,7 @@ final class SyntheticSources {
         return new InProcessTraining(pooled, List.of(SiteDataset.pooled("all", sites)));
     }
 
-    /** The same draft, followed by the one step that a run needs, after which the refiner still changes almost nothing. */
-    private RunSettings withoutRefiner() {
-        return run.with(Map.of("draft.steps", run.draftSteps(), "steps", run.draftSteps() + 1));
-    }
-
-    private InProcessTraining asyndgan(RunSettings trained) {
+    private InProcessTraining asyndgan() {
         List<SiteDataset> images =
                 settings.siteFolders().stream().map(this::load).toList();
         List<LocalSite> sites = images.stream().map(this::open).toList();
@@ -145,7 +168,7 @@ final class SyntheticSources {
             CopyCheck.of(mode, run, masks, images.get(i).patients())
                     .ifPresent(check -> copyChecks.put(masks.site(), check));
         }
-        return new InProcessTraining(trained, CentralGenerator.network(trained), sites, copyChecks);
+        return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
     }
 
     private LocalSite open(SiteDataset images) {

@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.CrossValidation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.lab.experiment.SyntheticSources.GanResult;
@@ -72,6 +74,7 @@ class ExperimentTest {
                         tuple("real-west", 4),
                         tuple("fedavg", 8),
                         tuple("draft", 32),
+                        tuple("with-real-masks", 32),
                         tuple("syn-all", 32),
                         tuple("asyndgan", 32),
                         tuple("asyndgan+real-east", 36),
@@ -79,7 +82,7 @@ class ExperimentTest {
                         tuple("real-all+real-east", 12),
                         tuple("real-all+real-west", 12));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
-        assertThat(observer.stages()).hasSize(11 + 3).doesNotHaveDuplicates();
+        assertThat(observer.stages()).hasSize(12 + 2).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html"))
                 .content()
                 .contains(
@@ -87,7 +90,7 @@ class ExperimentTest {
                         "examples: pooled generator",
                         "alt=\"real and synthetic images\"",
                         "</html>");
-        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(12);
+        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(13);
         assertThat(folder.resolve("a/sheets/asyndgan-seed1.png")).isNotEmptyFile();
         // A mask or image has 256 bytes, and a gradient 8 more: 4 masks and 2 gradients, 2 images, 32 samples.
         assertThat(folder.resolve("a/traffic.csv"))
@@ -109,13 +112,34 @@ class ExperimentTest {
     }
 
     @Test
-    void draftsTheMasksOfTheGansDataSet() {
+    void givesTheSameGeneratorThePatientsOwnMasks() {
+        SyntheticSources sources = sources(TrainingSet.REAL_MASKS, TrainingSet.ASYNDGAN);
+        List<LabelMap> real =
+                SegmentationData.load(run, data().sites(), List.of("east", "north", "west")).training().stream()
+                        .map(TrainingSample::labels)
+                        .flatMap(mask -> IntStream.range(0, 8).mapToObj(turn -> new Dihedral(turn).of(mask)))
+                        .toList();
+
+        assertThat(sources.synthetic(TrainingSet.REAL_MASKS, "", observer))
+                .hasSize(25)
+                .allMatch(sample -> real.contains(sample.labels()));
+        assertThat(sources.synthetic(TrainingSet.ASYNDGAN, "", observer))
+                .anyMatch(sample -> !real.contains(sample.labels()));
+        assertThat(observer.stages()).containsExactly(": GAN asyndgan");
+    }
+
+    private SyntheticSources sources(TrainingSet... sets) {
         TestSites.write(folder.resolve("data"), "north", 8);
         run = run.with("generator.samples", 25);
         var settings = new ExperimentSettings(
                 run, data(), DatasetSummary.of(data()), List.of(), List.of(), 0, Optional.empty());
-        var sources = new SyntheticSources(
-                settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()));
+        return new SyntheticSources(
+                settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()), List.of(sets));
+    }
+
+    @Test
+    void draftsTheMasksOfTheGansDataSet() {
+        SyntheticSources sources = sources(TrainingSet.DRAFT, TrainingSet.ASYNDGAN);
 
         List<TrainingSample> drafts = sources.synthetic(TrainingSet.DRAFT, "", observer);
 
@@ -146,7 +170,8 @@ class ExperimentTest {
     void givesTheSameResultWhateverElseIsTrained() {
         List<UNetScore> alone = run("a", 2, "asyndgan");
 
-        assertThat(run("b", 2, "real-all", "syn-all", "asyndgan")).containsAll(alone);
+        assertThat(run("b", 2, "real-all", "draft", "with-real-masks", "syn-all", "asyndgan"))
+                .containsAll(alone);
         assertThat(alone).hasSize(2).doesNotHaveDuplicates();
     }
 
