@@ -41,7 +41,7 @@ public final class PrivacyCommand implements Runnable {
                         + " adjacency: a unit's contribution is replaced by zero, and the number of units is public."
                         + " The plan covers one run."
             },
-            footer = "  ./asyndgan privacy plan --images 500 --patients 45 --batch 8 --steps 2000 --epsilon 3")
+            footer = "  ./asyndgan privacy plan --images 500 --patients 45 --steps 2000 --epsilon 3")
     static final class PlanCommand implements Runnable {
 
         private static final double[] NOISES = {1, 2, 4, 8, 16, 32};
@@ -63,10 +63,10 @@ public final class PrivacyCommand implements Runnable {
 
         @Option(
                 names = "--batch",
-                required = true,
                 paramLabel = "B",
-                description = "Expected number of units sampled per step.")
-        private long batch;
+                description =
+                        "Expected number of units sampled per step: the site's --privacy-batch (${DEFAULT-VALUE}).")
+        private long batch = 8;
 
         @Option(names = "--steps", required = true, paramLabel = "T", description = "Number of discriminator steps.")
         private long steps;

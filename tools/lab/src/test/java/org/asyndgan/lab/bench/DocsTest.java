@@ -142,6 +142,21 @@ class DocsTest {
         assertThat(wrong).isEmpty();
     }
 
+    @ParameterizedTest
+    @MethodSource("pages")
+    void commandsInCodeBlocksHaveTheirRequiredFlags(Path page) {
+        List<String> incomplete = new ArrayList<>();
+        for (MatchResult block : all(CODE_BLOCK, read(page).replaceAll("\\\\\\n\\s*", " "))) {
+            for (MatchResult call : all(CALL, block.group())) {
+                command(call.group(1), call.group(2)).orElseThrow().getCommandSpec().options().stream()
+                        .filter(option -> option.required() && !call.group(2).contains(option.longestName()))
+                        .forEach(option -> incomplete.add(call.group() + " lacks " + option.longestName()));
+            }
+        }
+
+        assertThat(incomplete).isEmpty();
+    }
+
     /** Resolves a command line to its innermost subcommand. */
     private Optional<CommandLine> command(String name, String rest) {
         Optional<CommandLine> command = name.equals("bench")
