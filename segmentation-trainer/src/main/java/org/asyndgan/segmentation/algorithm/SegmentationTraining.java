@@ -320,7 +320,7 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** The Dice over the pooled pixels of some samples. It only selects weights. */
     private double diceOf(List<TrainingSample> truth) {
-        SegmentationScorer scorer = TestSet.scorer(run, 0);
+        SegmentationScorer scorer = TestSet.scorer(run);
         for (List<TrainingSample> part :
                 LazyList.partition(truth, run.segmentation().batchSize())) {
             List<TrainingSample> batch = List.copyOf(part);

@@ -22,9 +22,8 @@ import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
  * The held-out real cases that all U-Nets of a comparison are scored on. They are read from the user's files each time.
  *
  * @param sites the sites, of which only the test cases are used
- * @param minObjectSize minimum object size in pixels for the object-level metrics
  */
-public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize) {
+public record TestSet(RunSettings run, List<SiteFolder> sites) {
 
     /** The region of all classes together, such as the whole tumour; scored if there are several classes. */
     public static final String FOREGROUND = "foreground";
@@ -33,7 +32,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
     UNetScore score(TrainingSet trainedOn, int samples, Segmenter segmenter) {
         Map<String, List<PatientScore>> bySite = new TreeMap<>();
         for (SiteFolder site : sites) {
-            SegmentationScorer alone = scorer(run, minObjectSize);
+            SegmentationScorer alone = scorer(run);
             LabelReader labels = LabelReader.of(site);
             for (CaseFiles files : site.cases(Split.TEST)) {
                 LoadedCase loaded =
@@ -55,7 +54,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
     }
 
     /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */
-    static SegmentationScorer scorer(RunSettings run, int minObjectSize) {
+    static SegmentationScorer scorer(RunSettings run) {
         ClassTable table = run.classTable();
         Map<String, Set<Integer>> targets = new LinkedHashMap<>();
         IntStream.range(1, table.classes()).forEach(k -> targets.put(table.name(k), Set.of(k)));
@@ -68,6 +67,6 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
         if (!targets.containsValue(foreground)) {
             targets.putIfAbsent(FOREGROUND, foreground);
         }
-        return new SegmentationScorer(targets, classes, minObjectSize);
+        return new SegmentationScorer(targets, classes);
     }
 }

@@ -68,7 +68,7 @@ public final class Comparison {
         this.run = settings.run();
         this.folders = folders;
         this.real = real;
-        this.test = new TestSet(run, settings.data().sites(), settings.minObjectSize());
+        this.test = new TestSet(run, settings.data().sites());
     }
 
     private static SegmentationData load(ExperimentSettings settings, List<TrainingSet> sets) {
@@ -82,7 +82,7 @@ public final class Comparison {
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
-        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty());
+        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), Optional.empty());
         return new Comparison(settings, set -> new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 

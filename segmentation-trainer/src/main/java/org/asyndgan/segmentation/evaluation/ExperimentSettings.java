@@ -24,7 +24,6 @@ import org.asyndgan.protocol.RunSettings;
  * @param summary the statistics of that data set
  * @param sites the sites to train on; empty for all that have training cases
  * @param target label values to score; empty for all except the background
- * @param minObjectSize minimum object size in pixels for the object-level metrics
  * @param epsilon the sites' differential privacy budget, if any
  * @param isRegrouped whether the patients were divided into artificial sites, which may be too small for a denoiser
  */
@@ -34,7 +33,6 @@ public record ExperimentSettings(
         DatasetSummary summary,
         List<String> sites,
         List<Integer> target,
-        int minObjectSize,
         Optional<Double> epsilon,
         boolean isRegrouped) {
 
@@ -82,13 +80,12 @@ public record ExperimentSettings(
             DatasetSummary summary,
             List<String> sites,
             List<Integer> target,
-            int minObjectSize,
             Optional<Double> epsilon) {
-        this(run, data, summary, sites, target, minObjectSize, epsilon, /* isRegrouped= */ false);
+        this(run, data, summary, sites, target, epsilon, /* isRegrouped= */ false);
     }
 
     public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon, isRegrouped);
+        return new ExperimentSettings(other, data, summary, sites, target, epsilon, isRegrouped);
     }
 
     /** The number of training samples at the selected sites, counting each view of an image. */
@@ -137,7 +134,6 @@ public record ExperimentSettings(
                             + Integer.toHexString(site.contentHash()));
         }
         all.put("target", target.toString());
-        all.put("least-object", Integer.toString(minObjectSize));
         all.put("engine", Engine.describe());
         return all;
     }

@@ -99,7 +99,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             FolderTree.discard(imageCache());
             throw e;
         }
-        this.test = new TestSet(run, sites, 0);
+        this.test = new TestSet(run, sites);
         this.publishesValidation = PatientMinimum.isMetBy(sites.stream()
                 .mapToLong(site -> site.cases(Split.VALIDATION).stream()
                         .map(CaseFiles::group)

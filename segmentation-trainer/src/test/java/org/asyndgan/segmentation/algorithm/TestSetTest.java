@@ -130,7 +130,7 @@ class TestSetTest {
         try (var training = new SegmentationTraining(run, List.of(), network, Momentum::new)) {
             var sample = new TrainingSample(FloatTensor.zeros(1, 8, 8), LabelMap.of(8, 8, 2, new byte[64]));
             training.learnFrom(Collections.nCopies(7, sample));
-            return training.score(TrainingSet.ASYNDGAN, new TestSet(run, sites(), 0));
+            return training.score(TrainingSet.ASYNDGAN, new TestSet(run, sites()));
         }
     }
 

@@ -153,7 +153,7 @@ public final class EvaluateCommand implements Runnable {
                     .forEach(site -> AnnotationSurvey.requireDeclared(
                             site, run.classTable(), run.image().plane(), warnings.accepted()));
         }
-        return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty());
+        return new ExperimentSettings(run, own, summary, List.of(), List.of(), Optional.empty());
     }
 
     private static List<UNetScore> train(

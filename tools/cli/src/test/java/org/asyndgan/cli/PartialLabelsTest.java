@@ -260,7 +260,7 @@ class PartialLabelsTest {
         ClassTable classes = run.classTable();
         write("a", ORGANS, (patient, x, z, organ) -> z > 5 ? IGNORE : organ == SPLEEN ? host : organ);
         open("3=ignore,2=unlabelled-in-" + host);
-        var scorer = new SegmentationScorer(Map.of("liver", Set.of(LIVER), "spleen", Set.of(SPLEEN)), 2, 0);
+        var scorer = new SegmentationScorer(Map.of("liver", Set.of(LIVER), "spleen", Set.of(SPLEEN)), 2);
 
         scorer.add(
                 "p", firstCase().classes(classes), firstCase().unlabelled(classes), truth, DEPTH, new double[] {5, 1, 1

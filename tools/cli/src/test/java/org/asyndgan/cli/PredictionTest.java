@@ -360,7 +360,7 @@ class PredictionTest {
             learn(training, run, 0);
             List<SiteFolder> sites =
                     DatasetFolder.open(folder.resolve("mercy"), HeldOut.ALL).sites();
-            reported = training.score(TrainingSet.ASYNDGAN, new TestSet(run, sites, 0))
+            reported = training.score(TrainingSet.ASYNDGAN, new TestSet(run, sites))
                     .score();
         }
 

@@ -23,14 +23,10 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public record ObjectMetrics(double objectDice, double aggregatedJaccard) {
 
-    /**
-     * Compares the objects of two masks.
-     *
-     * @param minArea the minimum object area in pixels; smaller objects are removed from both masks, and 0 keeps all
-     */
-    static ObjectMetrics of(boolean[] truth, boolean[] prediction, int height, int width, int minArea) {
-        ConnectedComponents actual = objects(truth, height, width, minArea);
-        ConnectedComponents found = objects(prediction, height, width, minArea);
+    /** Compares the objects of two masks. */
+    static ObjectMetrics of(boolean[] truth, boolean[] prediction, int height, int width) {
+        ConnectedComponents actual = objects(truth, height, width);
+        ConnectedComponents found = objects(prediction, height, width);
         if (actual.count() == 0 && found.count() == 0) {
             return new ObjectMetrics(Double.NaN, Double.NaN);
         }
@@ -95,10 +91,7 @@ public record ObjectMetrics(double objectDice, double aggregatedJaccard) {
         return ((long) actual << 32) | found;
     }
 
-    /** The objects of a mask that have at least the minimum area. */
-    private static ConnectedComponents objects(boolean[] mask, int height, int width, int minArea) {
-        var all = new ConnectedComponents(LabelMap.generate(height, width, 2, p -> mask[p] ? 1 : 0));
-        return new ConnectedComponents(
-                LabelMap.generate(height, width, 2, p -> mask[p] && all.area(all.at(p)) >= minArea ? 1 : 0));
+    private static ConnectedComponents objects(boolean[] mask, int height, int width) {
+        return new ConnectedComponents(LabelMap.generate(height, width, 2, p -> mask[p] ? 1 : 0));
     }
 }

@@ -21,7 +21,6 @@ public final class SegmentationScorer {
 
     private final Map<String, Set<Integer>> targets;
     private final int classes;
-    private final int minObjectArea;
     /** The results by patient, case and target. */
     private final Map<String, List<Map<String, Result>>> patients = new LinkedHashMap<>();
 
@@ -30,12 +29,10 @@ public final class SegmentationScorer {
      *
      * @param targets the class indices of each target by name, in order
      * @param classes the number of leading targets that are single classes and form the mean; the rest are regions
-     * @param minObjectArea the object metrics ignore objects with fewer pixels; 0 keeps all
      */
-    public SegmentationScorer(Map<String, Set<Integer>> targets, int classes, int minObjectArea) {
+    public SegmentationScorer(Map<String, Set<Integer>> targets, int classes) {
         this.targets = new LinkedHashMap<>(targets);
         this.classes = classes;
-        this.minObjectArea = minObjectArea;
     }
 
     /**
@@ -71,8 +68,7 @@ public final class SegmentationScorer {
             }
             boolean[] actual = mask(truth, indices, unlabelled);
             boolean[] found = mask(prediction, indices, unlabelled);
-            ObjectMetrics objects =
-                    slices == 1 ? ObjectMetrics.of(actual, found, height, width, minObjectArea) : NO_OBJECTS;
+            ObjectMetrics objects = slices == 1 ? ObjectMetrics.of(actual, found, height, width) : NO_OBJECTS;
             double hd95 = unknown > 0 ? Double.NaN : SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
             results.put(
                     name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95, objects));

@@ -11,8 +11,8 @@ class ObjectMetricsTest {
     void isOneForEqualMasksAndUndefinedWithoutObjects() {
         boolean[] mask = Masks.mask("11..1");
 
-        assertThat(ObjectMetrics.of(mask, mask, 1, 5, 0)).isEqualTo(new ObjectMetrics(1, 1));
-        assertThat(ObjectMetrics.of(new boolean[5], new boolean[5], 1, 5, 0))
+        assertThat(ObjectMetrics.of(mask, mask, 1, 5)).isEqualTo(new ObjectMetrics(1, 1));
+        assertThat(ObjectMetrics.of(new boolean[5], new boolean[5], 1, 5))
                 .isEqualTo(new ObjectMetrics(Double.NaN, Double.NaN));
     }
 
@@ -22,7 +22,7 @@ class ObjectMetricsTest {
         boolean[] truth = Masks.mask("1111...11....");
         boolean[] found = Masks.mask(".1111......11");
 
-        ObjectMetrics agreement = ObjectMetrics.of(truth, found, 1, 13, 0);
+        ObjectMetrics agreement = ObjectMetrics.of(truth, found, 1, 13);
 
         // Dice(A, P) = 2 · 3 / (4 + 4) = 0.75. Truth side 4/6 · 0.75 = 0.5, prediction side alike.
         assertThat(agreement.objectDice()).isCloseTo(0.5, within(1e-12));
@@ -31,16 +31,7 @@ class ObjectMetricsTest {
     }
 
     @Test
-    void leavesSmallObjectsOut() {
-        boolean[] truth = Masks.mask("111..1");
-        boolean[] found = Masks.mask("111...");
-
-        assertThat(ObjectMetrics.of(truth, found, 1, 6, 2)).isEqualTo(new ObjectMetrics(1, 1));
-    }
-
-    @Test
     void isZeroIfNothingWasFound() {
-        assertThat(ObjectMetrics.of(Masks.mask("11.."), new boolean[4], 1, 4, 0))
-                .isEqualTo(new ObjectMetrics(0, 0));
+        assertThat(ObjectMetrics.of(Masks.mask("11.."), new boolean[4], 1, 4)).isEqualTo(new ObjectMetrics(0, 0));
     }
 }

@@ -169,7 +169,7 @@ class SegmentationScorerTest {
         Map<String, Set<Integer>> targets = new LinkedHashMap<>();
         List.of(1, 2, 3).forEach(k -> targets.put("class " + k, Set.of(k)));
         targets.put("whole", Set.of(1, 2, 3));
-        return new SegmentationScorer(targets, 3, 0);
+        return new SegmentationScorer(targets, 3);
     }
 
     private void add(LabelMap truth, LabelMap prediction) {

@@ -32,20 +32,16 @@ import picocli.CommandLine.Spec;
             "Runs evaluate for two steps per U-Net in a process with a small heap, on generated CT scans of 512 x 512 pixels.",
             "The synthetic data set repeats the slices of one such scan. Prints the time and the heap that was used."
         },
-        footer = "  ./asyndgan bench evaluate --dataset-mib 6144 --heap-mib 2048")
+        footer = "  ./asyndgan bench evaluate --scans 20")
 final class EvaluateBenchmark implements Callable<Integer> {
 
     private static final Pattern AFTER_COLLECTION = Pattern.compile("\\d+M->(\\d+)M");
+    private static final long DATASET_MEBIBYTES = 6144;
+    private static final int HEAP_MEBIBYTES = 2048;
     private static final int TEST_SLICES = 2;
 
     @Spec
     private CommandSpec command;
-
-    @Option(names = "--dataset-mib", paramLabel = "N", description = "Size of the data set (${DEFAULT-VALUE}).")
-    private long datasetMebibytes = 6144;
-
-    @Option(names = "--heap-mib", paramLabel = "N", description = "Heap limit of evaluate (${DEFAULT-VALUE}).")
-    private int heapMebibytes = 2048;
 
     @Option(names = "--scans", paramLabel = "N", description = "Real training scans (${DEFAULT-VALUE}).")
     private int scans = 5;
@@ -55,9 +51,8 @@ final class EvaluateBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (datasetMebibytes < 1 || heapMebibytes < 1 || scans < 1) {
-            throw new ParameterException(
-                    command.commandLine(), "The sizes and the number of scans must be at least 1.");
+        if (scans < 1) {
+            throw new ParameterException(command.commandLine(), "--scans must be at least 1.");
         }
         RunSettings run = CtPhantom.run("evaluate").with(Map.of("segmentation.steps", 2, "segmentation.batchSize", 4));
         Path folder = Files.createTempDirectory(Files.createDirectories(runs), "evaluate");
@@ -67,7 +62,7 @@ final class EvaluateBenchmark implements Callable<Integer> {
             long real = CaseMemory.keptBytes(slices * CtPhantom.SIDE * CtPhantom.SIDE, run.dataset());
             System.out.println(
                     "Synthetic data set: " + RunMemory.size(Files.size(folder.resolve("synthetic/samples.bin")))
-                            + "; real images: " + RunMemory.size(real) + "; heap limit: " + heapMebibytes + " MiB");
+                            + "; real images: " + RunMemory.size(real) + "; heap limit: " + HEAP_MEBIBYTES + " MiB");
             return evaluate(folder);
         } finally {
             FolderTree.discard(folder);
@@ -94,7 +89,7 @@ final class EvaluateBenchmark implements Callable<Integer> {
                 List.copyOf(SiteDataset.load(SiteFolder.open(source), run.classTable(), run.dataset())
                         .caseSamples(Split.TRAIN, CtPhantom.SLICE_MM)
                         .get(0));
-        int count = Math.toIntExact((datasetMebibytes << 20) / run.bytesPerSample());
+        int count = Math.toIntExact((DATASET_MEBIBYTES << 20) / run.bytesPerSample());
         new SyntheticFolder(Files.createDirectory(folder.resolve("synthetic")))
                 .writeSamples(new LazyList<>(count, i -> slices.get(i % slices.size())), run);
     }
@@ -104,7 +99,7 @@ final class EvaluateBenchmark implements Callable<Integer> {
         long start = System.nanoTime();
         int exitCode = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx" + heapMebibytes + "m",
+                        "-Xmx" + HEAP_MEBIBYTES + "m",
                         "-XX:+UseSerialGC",
                         "-Xlog:gc:file=" + log,
                         "-Djava.awt.headless=true",

@@ -48,26 +48,25 @@ final class JoinCommand implements Callable<Integer> {
     /** Two bytes in the cache, and less than one in the compressed scan and the broker's log. */
     private static final long DISK_BYTES_PER_VOXEL = 3;
 
+    private static final int SLICES = 300;
+
     @Spec
     private CommandSpec command;
 
     @Option(names = "--scans", paramLabel = "N", split = ",", description = "Numbers of scans. Default: 5,50,500.")
     private List<Integer> scans = List.of(5, 50, 500);
 
-    @Option(names = "--slices", paramLabel = "N", description = "Slices per scan (${DEFAULT-VALUE}).")
-    private int slices = 300;
-
     @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the temporary folder (${DEFAULT-VALUE}).")
     private Path runs = Path.of("runs");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (Collections.min(scans) < 1 || slices < 2 || slices > 1000) {
-            throw new ParameterException(command.commandLine(), "Use at least 1 scan, and 2 to 1000 slices.");
+        if (Collections.min(scans) < 1) {
+            throw new ParameterException(command.commandLine(), "Use at least 1 scan.");
         }
         LogFile.anywhere();
         for (int count : scans) {
-            long needed = DISK_BYTES_PER_VOXEL * count * slices * CtPhantom.SIDE * CtPhantom.SIDE + (1 << 30);
+            long needed = DISK_BYTES_PER_VOXEL * count * SLICES * CtPhantom.SIDE * CtPhantom.SIDE + (1 << 30);
             long free = RunDisk.free(runs);
             if (needed > free) {
                 System.out.println(count + " scans: skipped; they need " + (needed >> 30) + " GiB of disk, and "
@@ -86,7 +85,7 @@ final class JoinCommand implements Callable<Integer> {
         CtPhantom.write(site.resolve("imagesTs/test.nii.gz"), site.resolve("labelsTs/test.nii.gz"), 2);
         Path image = site.resolve("imagesTr/0.nii.gz");
         Path label = site.resolve("labelsTr/0.nii.gz");
-        CtPhantom.write(image, label, slices);
+        CtPhantom.write(image, label, SLICES);
         for (int scan = 1; scan < count; scan++) {
             Files.copy(image, image.resolveSibling(scan + ".nii.gz"));
             Files.copy(label, label.resolveSibling(scan + ".nii.gz"));

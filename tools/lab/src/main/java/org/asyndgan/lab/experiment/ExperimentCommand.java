@@ -117,12 +117,6 @@ public final class ExperimentCommand implements Runnable {
     private List<Integer> target = List.of();
 
     @Option(
-            names = "--min-object-size",
-            paramLabel = "N",
-            description = "Minimum object size in pixels for object Dice and AJI (0).")
-    private int minObjectSize;
-
-    @Option(
             names = "--privacy-epsilon",
             paramLabel = "E",
             description = "Differential privacy budget of AsynDGAN's discriminators; per patient if the manifest lists"
@@ -240,13 +234,12 @@ public final class ExperimentCommand implements Runnable {
 
     private ExperimentSettings ofSplit(RunSettings run, DatasetFolder files, DatasetSummary summary) {
         if (sizeGroups.isEmpty()) {
-            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
+            return new ExperimentSettings(run, files, summary, sites, target, epsilon);
         }
         files.sites().forEach(Comparison::requireDisjointPatients);
         DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
         DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
-        return new ExperimentSettings(
-                run, groups, ofGroups, sites, target, minObjectSize, epsilon, /* isRegrouped= */ true);
+        return new ExperimentSettings(run, groups, ofGroups, sites, target, epsilon, /* isRegrouped= */ true);
     }
 
     /** The number of the experiment's sites that will train a denoiser. */

@@ -46,7 +46,7 @@ class DemoQualityIT {
                 uNet.step();
             }
             double dice =
-                    uNet.score(TrainingSet.ASYNDGAN, new TestSet(run, sites, 0)).dice();
+                    uNet.score(TrainingSet.ASYNDGAN, new TestSet(run, sites)).dice();
 
             System.out.println("Dice of the demo: " + dice);
             assertThat(dice).isGreaterThan(MIN_DICE);

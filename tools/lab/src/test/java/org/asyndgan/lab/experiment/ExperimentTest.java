@@ -131,8 +131,8 @@ class ExperimentTest {
     private SyntheticSources sources(TrainingSet... sets) {
         TestSites.write(folder.resolve("data"), "north", 8);
         run = run.with("generator.samples", 25);
-        var settings = new ExperimentSettings(
-                run, data(), DatasetSummary.of(data()), List.of(), List.of(), 0, Optional.empty());
+        var settings =
+                new ExperimentSettings(run, data(), DatasetSummary.of(data()), List.of(), List.of(), Optional.empty());
         return new SyntheticSources(
                 settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()), List.of(sets));
     }
@@ -286,7 +286,7 @@ class ExperimentTest {
         ImageIO.write(
                 background, "png", folder.resolve("data/west/labels/00.png").toFile());
         List<ExperimentSettings> folds = CrossValidation.folds(data(), 10).stream()
-                .map(fold -> new ExperimentSettings(run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon))
+                .map(fold -> new ExperimentSettings(run, fold, DatasetSummary.of(fold), sites, target, epsilon))
                 .toList();
         Experiment experiment = new Experiment(folds, List.of(1L), results("a"), results("a"));
 
@@ -329,7 +329,7 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
-        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, epsilon);
         return new Experiment(List.of(settings), Experiment.seeds(run, seeds), results(out), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();
