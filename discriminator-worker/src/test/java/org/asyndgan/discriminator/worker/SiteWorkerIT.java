@@ -136,6 +136,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void servesTheLatestRunThatFitsAndComesBackToAnOlderOne() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         Started site = start(Map.of());
@@ -192,6 +193,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void resumesItsDenoiserAfterAStopAndAKillAndEndsWithTheSameWeights() throws IOException {
         Path data = folder.resolve("data");
         Files.writeString(
@@ -299,6 +301,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void ignoresFilesThatWereAddedAfterTheApprovalAlsoAfterARestart() throws IOException {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
@@ -331,6 +334,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void aMissingOrChangedFilePausesTheSiteUntilItIsRestoredOrAPersonDeclines() throws IOException {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
@@ -453,6 +457,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void aSiteThatStartsPausedAnswersNothingAndSharesNothingWithANewRun() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         answer(start(Map.of()), first, 0, 1).stop();

@@ -195,6 +195,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void erasingASiteFromAFinishedRunReplacesADataSetWithItsRealMasks() {
         site(mercy, Map.of(), Map.of());
         site(new ScriptedSite("gone"), Map.of(), Map.of());
@@ -289,6 +290,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void aSiteTakesPartInTheLatestRunThatFitsAndComesBackToAnOlderOne() {
         Running site = site(mercy, Map.of(), Map.of("image.size", 16));
         until(() -> site.waitingFor().equals("the generator to open a run with site mercy"), site);

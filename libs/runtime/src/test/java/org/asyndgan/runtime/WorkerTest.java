@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkerTest {
@@ -39,6 +40,7 @@ class WorkerTest {
     }
 
     @Test
+    @Tag("long")
     void waitsAtItsStartForBrokersAndExplainsWhy() throws Exception {
         int port = freePort();
         Map<String, Object> flags = Map.of("asyndgan.http.port", port);

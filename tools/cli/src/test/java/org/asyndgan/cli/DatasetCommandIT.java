@@ -29,6 +29,7 @@ import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class DatasetCommandIT {
     private Path folder;
 
     @Test
+    @Tag("long")
     void exportsThePublishedDataSetAndDoesNotOverwriteIt() throws Exception {
         Path out = folder.resolve("synthetic");
         try (LocalStack stack = LocalStack.open(Files.createDirectory(folder.resolve("stack")))) {

@@ -293,6 +293,7 @@ class SiteProfilesTest {
     }
 
     @Test
+    @Tag("long")
     void namesAClassThatTheResolutionLosesAndASizeThatKeepsIt() throws IOException {
         var picture = new BufferedImage(512, 512, BufferedImage.TYPE_BYTE_GRAY);
         for (int p = 0; p < 99 * 99; p++) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.NnUNetIntegrity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class TrainDefaultsIT {
     Path folder;
 
     @Test
+    @Tag("long")
     void defaultsFitTheWorkersMemoryAndProduceADataSet() throws Exception {
         TinyTraining.in(folder);
 

@@ -81,6 +81,7 @@ import org.asyndgan.protocol.port.Arrival;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -174,6 +175,7 @@ class LeastPrivilegeIT {
     }
 
     @Test
+    @Tag("long")
     void theSameKitsWorkInEveryRun() {
         for (RunSettings run : List.of(RUN, SECOND)) {
             try (RunCatalog catalog = new RunCatalog(link("mercy"));
@@ -257,6 +259,7 @@ class LeastPrivilegeIT {
     }
 
     @Test
+    @Tag("long")
     void aSiteThatJoinsARunningRunIsHeardByTheGeneratorWithItsNewKit() {
         SiteId late = new SiteId("lariboisiere");
         federation.add(late);
@@ -494,6 +497,7 @@ class LeastPrivilegeIT {
     }
 
     @Test
+    @Tag("long")
     void aRevokedSiteIsOutOfAllRunsUntilItGetsANewKit() {
         SiteAnswer answer = SiteRefusal.ofAll(CHARITE, "is odd");
         try (SiteLink site = new SiteLink(link("charite"), SECOND, CHARITE)) {

@@ -34,6 +34,7 @@ import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class LiveWorkerIT {
     Path folder;
 
     @Test
+    @Tag("long")
     void showsTheWholeRunHoweverLateItIsOpened() throws Exception {
         try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
             LinkSettings link = LinkSettings.plain(

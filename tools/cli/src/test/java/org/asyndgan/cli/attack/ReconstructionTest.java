@@ -15,6 +15,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Gradient matching succeeds against an unprotected discriminator, and the site's protections stop it. */
@@ -25,6 +26,7 @@ class ReconstructionTest {
             "image.size", SIDE, "image.symmetry", "NONE", "discriminator.kind", "PATCH", "discriminator.layers", 3));
 
     @Test
+    @Tag("long")
     void gradientMatchingReconstructsAnImageOnlyWithoutTheProtections() {
         AuditedSite site = site(16, null);
         Target target = new Target(site.members().get(3), true, new Seed(1));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class ExperimentCommandTest {
     }
 
     @Test
+    @Tag("long")
     void hasThePublishedDefaultsAndRejectsResultsOfOtherSettingsOrFiles() throws Exception {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
 
@@ -58,6 +60,7 @@ class ExperimentCommandTest {
     }
 
     @Test
+    @Tag("long")
     void sharesBaselinesBetweenGeneratorSettingsButNotBetweenUNetSchedules() throws IOException {
         String shared = "--baselines=" + folder.resolve("real");
         run(0, experiment(shared, "--train-on=real-all", "--segmentation-steps=1", "--steps=2"));
@@ -75,6 +78,7 @@ class ExperimentCommandTest {
     }
 
     @Test
+    @Tag("long")
     void rejectsResultsFromBeforeTheCurrentUNetMethod() throws IOException {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
         Path settings = folder.resolve("out/settings.json");
@@ -133,6 +137,7 @@ class ExperimentCommandTest {
     }
 
     @Test
+    @Tag("long")
     void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes() {
         var out = new StringWriter();
         String[] tiny = {

@@ -34,6 +34,7 @@ import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -167,6 +168,7 @@ class ExperimentTest {
     }
 
     @Test
+    @Tag("long")
     void givesTheSameResultWhateverElseIsTrained() {
         List<UNetScore> alone = run("a", 2, "asyndgan");
 

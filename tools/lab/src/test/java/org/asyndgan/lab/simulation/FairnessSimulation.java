@@ -19,6 +19,7 @@ import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteShare;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +82,7 @@ class FairnessSimulation {
     }
 
     @Test
+    @Tag("long")
     void aHundredSitesWhoseSpeedsAndSizesDifferAllHaveTheirShare() {
         SplittableRandom random = new SplittableRandom(1);
         List<Site> sites = IntStream.range(0, 100)
