@@ -28,6 +28,9 @@ public class ThroughKafka {
     /** The heap size that ./asyndgan sets on an 8 GB machine. It limits the generator's activation cache. */
     private static final String HEAP = "-Xmx2g";
 
+    /** The sites' start, their denoisers' checks and the first drafts take minutes, which would use up the warm-up. */
+    private static final int UNTIMED_FOLDS_PER_SITE = 4;
+
     @Param
     public FoldMode mode;
 
@@ -60,6 +63,9 @@ public class ThroughKafka {
         workers.roles().stream()
                 .filter(role -> !role.equals(ManagedWorkers.SEGMENTER))
                 .forEach(workers::start);
+        for (int i = 0; i < UNTIMED_FOLDS_PER_SITE * chosen.sites; i++) {
+            fold();
+        }
     }
 
     /** Waits until one more gradient has been folded. */
