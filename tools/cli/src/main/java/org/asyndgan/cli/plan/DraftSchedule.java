@@ -19,14 +19,7 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param siteSteps the maximum number of steps for which each site trains its denoiser
  */
-public record DraftSchedule(long siteSteps) {
-
-    static final DraftSchedule SHORTEST = new DraftSchedule(300);
-    static final DraftSchedule STANDARD = new DraftSchedule(1000);
-    static final DraftSchedule LONGEST = new DraftSchedule(10_000);
-
-    /** The schedule of a federation, and the longest of a local run without {@code --hours}. */
-    public static final DraftSchedule DEFAULT = new DraftSchedule(1500);
+public record DraftSchedule(long siteSteps, Shape shape) {
 
     /** The number of sync steps that the defaults were tuned for. A sync step folds one gradient per site. */
     private static final long SYNC_STEPS = 4000;
@@ -53,13 +46,35 @@ public record DraftSchedule(long siteSteps) {
             new Shape(400, 16, 64),
             new Shape(0, 16, MIN_SIZE));
 
+    static final DraftSchedule SHORTEST = of(300);
+    static final DraftSchedule STANDARD = of(1000);
+    static final DraftSchedule LONGEST = of(10_000);
+
+    /** The schedule of a federation, and the longest of a local run without {@code --hours}. */
+    public static final DraftSchedule DEFAULT = of(1500);
+
+    /** Returns the schedule of this length with the largest draft that it can train. */
+    private static DraftSchedule of(long siteSteps) {
+        Shape shape = SHAPES.stream()
+                .filter(one -> siteSteps >= one.minSiteSteps)
+                .findFirst()
+                .orElseThrow();
+        return new DraftSchedule(siteSteps, shape);
+    }
+
     /** The number of steps that the defaults were tuned for. */
     static long defaultSteps(RunSettings run) {
         return run.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
     }
 
+    /** The next shorter schedule, which may have a smaller draft. */
     DraftSchedule shorter() {
-        return new DraftSchedule(siteSteps - INCREMENT);
+        return of(siteSteps - INCREMENT);
+    }
+
+    /** The next longer schedule with the same draft. */
+    DraftSchedule longer() {
+        return new DraftSchedule(siteSteps + INCREMENT, shape);
     }
 
     /** The fewest steps that the refiner gets. */
@@ -78,10 +93,6 @@ public record DraftSchedule(long siteSteps) {
         if (!run.hasDraft() || denoisers == 0 || isGiven.test("steps")) {
             return run;
         }
-        Shape shape = SHAPES.stream()
-                .filter(one -> siteSteps >= one.minSiteSteps)
-                .findFirst()
-                .orElseThrow();
         int ofImage = run.image().size() / Denoiser.SIZE_MULTIPLE * Denoiser.SIZE_MULTIPLE;
         long answers = Math.max(Math.round(ANSWERS_PER_SITE_STEP * siteSteps), MIN_ANSWERS_PER_SITE * denoisers);
         // The user's 0 asks for a sixth of all steps, which are not known yet.
@@ -122,14 +133,15 @@ public record DraftSchedule(long siteSteps) {
     /** Counts the sites that have enough patients for a denoiser. */
     public static int denoisers(DataProfile data) {
         return (int) data.sites().values().stream()
-                .filter(DraftSchedule::allowsDenoiser)
+                .filter(site -> allowsDenoiser(site, DenoiserGuard.STANDARD))
                 .count();
     }
 
     /** Whether a site has enough training patients for a denoiser. */
-    public static boolean allowsDenoiser(SiteProfile site) {
-        return site.trainingCases() > 0 && site.patients() >= DenoiserGuard.STANDARD.minPatients();
+    public static boolean allowsDenoiser(SiteProfile site, DenoiserGuard guard) {
+        return site.trainingCases() > 0 && site.patients() >= guard.minPatients();
     }
 
-    private record Shape(long minSiteSteps, int width, int size) {}
+    /** A draft network's width and its size in pixels, with the shortest schedule that gets it. */
+    record Shape(long minSiteSteps, int width, int size) {}
 }

@@ -184,15 +184,29 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                 break;
             }
         }
-        DraftSchedule draft = hours.isPresent() ? DraftSchedule.LONGEST : DraftSchedule.DEFAULT;
+        return schedule(sized, longestDraft(sized, forecast, hasMemoryFor), forecast);
+    }
+
+    /** Picks the largest draft that fits the time and the memory, and then trains it for as long as the time allows. */
+    private DraftSchedule longestDraft(RunSettings sized, RunForecast forecast, Predicate<RunSettings> hasMemoryFor) {
+        DraftSchedule longest = hours.isPresent() ? DraftSchedule.LONGEST : DraftSchedule.DEFAULT;
+        DraftSchedule draft = longest;
         for (; !draft.equals(DraftSchedule.SHORTEST); draft = draft.shorter()) {
-            RunSettings run = schedule(sized, draft, forecast);
-            if (forecast.stepsWithin(seconds(), run) >= draft.refinerSteps(run)
-                    && (draft.siteSteps() <= DraftSchedule.DEFAULT.siteSteps() || hasMemoryFor.test(run))) {
+            if (fitsTheTime(sized, draft, forecast)
+                    && (draft.siteSteps() <= DraftSchedule.DEFAULT.siteSteps()
+                            || hasMemoryFor.test(schedule(sized, draft, forecast)))) {
                 break;
             }
         }
-        return schedule(sized, draft, forecast);
+        while (draft.siteSteps() < longest.siteSteps() && fitsTheTime(sized, draft.longer(), forecast)) {
+            draft = draft.longer();
+        }
+        return draft;
+    }
+
+    private boolean fitsTheTime(RunSettings sized, DraftSchedule draft, RunForecast forecast) {
+        RunSettings run = schedule(sized, draft, forecast);
+        return forecast.stepsWithin(seconds(), run) >= draft.refinerSteps(run);
     }
 
     /** Shortens the data set and the U-Nets to their shares of the budget, and gives the refiner what the draft leaves. */

@@ -138,8 +138,19 @@ class RunPlanTest {
         assertThat(draft(plan(0.01), ASYNC, 128)).isEqualTo(new DraftSettings(32, 16, 240, 300));
         // 60 s and 1.074 s per site step: 0.36 at the sites, 0.384 for the draft and 0.33 for the refiner.
         assertThat(draft(plan(0.32), ASYNC, 128)).isEqualTo(new DraftSettings(64, 32, 800, 1000));
-        assertThat(draft(plan(0.3), ASYNC, 128)).isEqualTo(new DraftSettings(64, 24, 720, 900));
+        assertThat(draft(plan(0.3), ASYNC, 128)).isEqualTo(new DraftSettings(64, 24, 800, 1000));
         assertThat(draft(plan(100), ASYNC, 128)).isEqualTo(new DraftSettings(128, 64, 8000, 10_000));
+    }
+
+    @Test
+    void timeThatIsTooShortForALargerDraftLengthensTheSmallerOne() {
+        for (double hours : new double[] {0.08, 0.1, 0.15, 0.25, 0.8, 1.5}) {
+            RunSettings run = plan(hours).withSchedule(ASYNC.with("image.size", 128), 64, WITH_DRAFT, any -> true);
+
+            // The refiner has 3 steps for each of a site's, and what was too little for 100 more of those.
+            double perSiteStep = (double) (run.steps() - run.draftSteps()) / run.denoiserSteps();
+            assertThat(perSiteStep).as("--hours %s", hours).isBetween(3.0, 5.0);
+        }
     }
 
     @Test
@@ -169,7 +180,7 @@ class RunPlanTest {
         assertThat(plan(100)
                         .withSchedule(ASYNC.with("image.size", 128), 128, WITH_DRAFT, run -> run.draftSize() <= 64)
                         .draft())
-                .isEqualTo(new DraftSettings(64, 48, 2320, 2900));
+                .isEqualTo(new DraftSettings(64, 48, 8000, 10_000));
         assertThat(draft(new RunPlan(Set.of(), OptionalDouble.of(100), pretrained), ASYNC, 128))
                 .isEqualTo(new DraftSettings(64, 32, 8000, 10_000));
     }

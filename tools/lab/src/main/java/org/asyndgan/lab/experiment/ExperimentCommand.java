@@ -248,7 +248,8 @@ public final class ExperimentCommand implements Runnable {
             return 0;
         }
         return (int) settings.summary().sites().stream()
-                .filter(site -> settings.sites().contains(site.name()) && DraftSchedule.allowsDenoiser(site.profile()))
+                .filter(site -> settings.sites().contains(site.name()))
+                .filter(site -> DraftSchedule.allowsDenoiser(site.profile(), SyntheticSources.guard(settings)))
                 .count();
     }
 

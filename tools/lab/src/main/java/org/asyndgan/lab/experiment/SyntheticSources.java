@@ -179,7 +179,12 @@ final class SyntheticSources {
                         images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
                 .map(training -> PrivacyAccount.planned(training, secret));
         LocalSite site = LocalSite.of(run, images, secret, account);
-        return settings.isRegrouped() ? site.with(site.denoiserPlan().with(SMALL_SITE_GUARD)) : site;
+        return site.with(site.denoiserPlan().with(guard(settings)));
+    }
+
+    /** The rules under which the experiment's sites train their denoisers. */
+    static DenoiserGuard guard(ExperimentSettings settings) {
+        return settings.isRegrouped() ? SMALL_SITE_GUARD : DenoiserGuard.STANDARD;
     }
 
     private SiteDataset load(SiteFolder site) {

@@ -3,10 +3,13 @@ package org.asyndgan.lab.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -101,6 +104,20 @@ class ExperimentCommandTest {
     }
 
     @Test
+    void announcesTheDenoisersOfSmallArtificialSites() {
+        var out = new ByteArrayOutputStream();
+        PrintStream original = System.out;
+        System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
+        try {
+            run(0, experimentOn("real-all", "--segmentation-steps=1", "--steps=2", "--sites-by-lesion-size=2"));
+        } finally {
+            System.setOut(original);
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("for the denoisers at 2 sites");
+    }
+
+    @Test
     void rejectsInvalidOptions() {
         String spinning = runFile("{\"segmentation\": {\"augmentation\": \"spin=3@0.2\"}}");
         assertThat(run(1, "experiment", "--data=data", "--out=out", spinning)).contains("spin=3@0.2", "strong, none");
@@ -184,11 +201,15 @@ class ExperimentCommandTest {
     }
 
     private String[] experiment(String... more) {
+        return experimentOn("asyndgan+real-mercy", more);
+    }
+
+    private String[] experimentOn(String sets, String... more) {
         Stream<String> always = Stream.of(
                 "experiment",
                 "--data=" + folder.resolve("data"),
                 "--out=" + folder.resolve("out"),
-                "--train-on=asyndgan+real-mercy",
+                "--train-on=" + sets,
                 "--accept=all",
                 "--image-size=16",
                 runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2}}"),
