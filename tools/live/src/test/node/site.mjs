@@ -40,6 +40,8 @@ await browser.run(async () => {
 
   await browser.checkAccessibility(page);
   await page.locator('#zoom').selectOption('fit');
+  assert.equal(await page.locator('#wire').evaluate((table) => table.offsetWidth <= table.parentElement.clientWidth), true);
+  await page.evaluate(() => scrollTo(0, 0)); // Otherwise the sticky header is drawn in the middle of the page.
   // Without audit log and settings: they name folders of the machine.
   const height = await page.evaluate(() => document.querySelector('#h-audit').getBoundingClientRect().top + scrollY - 12);
   await page.screenshot({ path: `${browser.screenshots}/site-light.png`, fullPage: true, clip: { x: 0, y: 0, width: 1280, height } });

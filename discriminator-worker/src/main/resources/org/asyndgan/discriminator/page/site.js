@@ -301,7 +301,7 @@ function showWire() {
     const row = element('tr');
     const head = element('th', what);
     head.scope = 'row';
-    row.append(head, element('td', much), element('td', meaning, 'text'));
+    row.append(head, element('td', much), element('td', meaning, 'text wraps'));
     return row;
   }));
 }
