@@ -12,12 +12,13 @@ import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 
 /**
- * Derives the lengths of all stages, and the draft's width and size, from the length of the sites' own training.
+ * The draft's width and size, and the lengths of all stages, which follow from the length of the sites' own training.
  *
  * <p>The stages keep the proportions of the standard schedule: 1,000 steps at each site, 800 answers for the draft
- * network, and at least 3,000 async steps for the refiner. A longer schedule has a wider and larger draft.
+ * network, and at least 3,000 async steps for the refiner. A wider or larger draft needs a longer schedule.
  *
  * @param siteSteps the maximum number of steps for which each site trains its denoiser
+ * @param shape the draft's width and size, unless the user sets them or the images are smaller
  */
 public record DraftSchedule(long siteSteps, Shape shape) {
 
@@ -36,14 +37,16 @@ public record DraftSchedule(long siteSteps, Shape shape) {
     /** The smallest size that the sites' default policy allows. */
     private static final int MIN_SIZE = 32;
 
-    /** Only the widths 24 and 32 at 64 pixels have been evaluated; the others extrapolate from them. */
+    /**
+     * On tuning patients, 1,000 steps at 32 pixels beat 400 at 64, so the size grows only with a nearly standard length.
+     * Sizes above 64 pixels have not been evaluated.
+     */
     private static final List<Shape> SHAPES = List.of(
             new Shape(5000, 64, 128),
             new Shape(3000, 48, 96),
             new Shape(2000, 48, 64),
             new Shape(1000, 32, 64),
-            new Shape(600, 24, 64),
-            new Shape(400, 16, 64),
+            new Shape(800, 16, 64),
             new Shape(0, 16, MIN_SIZE));
 
     static final DraftSchedule SHORTEST = of(300);

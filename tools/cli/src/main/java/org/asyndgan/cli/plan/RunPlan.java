@@ -20,8 +20,8 @@ import org.asyndgan.segmentation.algorithm.TrainingSet;
 /**
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
  *
- * <p>The data set and the U-Nets each get at most a fixed share of the time. Then the longest {@link DraftSchedule} that
- * fits is chosen, and the refiner gets the rest.
+ * <p>The data set and the U-Nets each get at most a fixed share of the time. Then the largest draft that fits is
+ * chosen, with the longest {@link DraftSchedule} that fits, and the refiner gets the rest.
  *
  * @param given paths of the settings that the user specified
  * @param hours the time budget; if empty, the budget is one hour and the default step count is the maximum
@@ -206,7 +206,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
 
     private boolean fitsTheTime(RunSettings sized, DraftSchedule draft, RunForecast forecast) {
         RunSettings run = schedule(sized, draft, forecast);
-        return forecast.stepsWithin(seconds(), run) >= draft.refinerSteps(run);
+        return forecast.stepsWithin(seconds(), run) >= draft.refinerSteps(run) && forecast.seconds(run) <= seconds();
     }
 
     /** Shortens the data set and the U-Nets to their shares of the budget, and gives the refiner what the draft leaves. */

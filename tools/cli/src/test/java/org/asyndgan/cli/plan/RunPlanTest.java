@@ -138,7 +138,8 @@ class RunPlanTest {
         assertThat(draft(plan(0.01), ASYNC, 128)).isEqualTo(new DraftSettings(32, 16, 240, 300));
         // 60 s and 1.074 s per site step: 0.36 at the sites, 0.384 for the draft and 0.33 for the refiner.
         assertThat(draft(plan(0.32), ASYNC, 128)).isEqualTo(new DraftSettings(64, 32, 800, 1000));
-        assertThat(draft(plan(0.3), ASYNC, 128)).isEqualTo(new DraftSettings(64, 24, 800, 1000));
+        assertThat(draft(plan(0.3), ASYNC, 128)).isEqualTo(new DraftSettings(64, 16, 960, 1200));
+        assertThat(draft(plan(0.15), ASYNC, 128)).isEqualTo(new DraftSettings(32, 16, 800, 1000));
         assertThat(draft(plan(100), ASYNC, 128)).isEqualTo(new DraftSettings(128, 64, 8000, 10_000));
     }
 
@@ -151,6 +152,14 @@ class RunPlanTest {
             double perSiteStep = (double) (run.steps() - run.draftSteps()) / run.denoiserSteps();
             assertThat(perSiteStep).as("--hours %s", hours).isBetween(3.0, 5.0);
         }
+    }
+
+    @Test
+    void aDraftThatTakesASixthOfAllStepsKeepsToTheBudget() {
+        RunSettings run =
+                plan(0.17, "draft.steps").withSchedule(ASYNC.with("image.size", 128), 64, WITH_DRAFT, any -> true);
+
+        assertThat(WITH_DRAFT.seconds(run)).isLessThanOrEqualTo(0.17 * 3600);
     }
 
     @Test
