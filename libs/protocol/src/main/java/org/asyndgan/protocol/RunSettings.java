@@ -69,6 +69,9 @@ public record RunSettings(
     /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
     public static final int STALENESS_PER_OPEN_BATCH = 3;
 
+    /** The limit of every step count. */
+    public static final int MAX_STEPS = 1_000_000_000;
+
     /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
     private static final double DECAY_FROM = 0.5;
 
@@ -85,7 +88,7 @@ public record RunSettings(
     private static final int DRAFT_BATCH_SIZE = 8;
     private static final int DRAFT_SIZE_MULTIPLE = 16;
     private static final int STEPS_PER_DRAFT_STEP = 6;
-    private static final int MAX_STEPS = 1_000_000_000;
+
     private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
     private static final int MAX_ROWS_PER_PASS = 32;
     private static final int MAX_PIXELS_PER_PASS = MAX_ROWS_PER_PASS * 64 * 64;

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.generator.algorithm.mask.Anatomy;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Structures;
@@ -65,9 +66,11 @@ public final class InspectCommand implements Callable<Integer> {
     private boolean withholdsStatistics;
 
     @Mixin
-    private final RunFlags flags = PlanCommand.runFlags(RunSettings.DEFAULT.values().keySet().stream()
-            .filter(path -> !path.startsWith("image.") && !path.equals("generator.organs"))
-            .toArray(String[]::new));
+    private final RunFlags flags = RunFlags.ofPlan(
+            Preset.DEFAULT,
+            RunSettings.DEFAULT.values().keySet().stream()
+                    .filter(path -> !path.startsWith("image.") && !path.equals("generator.organs"))
+                    .toArray(String[]::new));
 
     @Override
     public Integer call() throws IOException {
@@ -83,8 +86,8 @@ public final class InspectCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--profile describes the training cases of one site; pass that site's folder as --data");
         }
-        DatasetSummary summary = DatasetSummary.of(
-                folder, RunSettings.DEFAULT.with(flags.given()).image().plane());
+        DatasetSummary summary =
+                DatasetSummary.of(folder, flags.planner().requested().image().plane());
         Inspection inspection = Inspection.of(folder, summary);
         inspection.lines().forEach(out::println);
         RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);

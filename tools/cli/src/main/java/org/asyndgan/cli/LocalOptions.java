@@ -2,24 +2,26 @@ package org.asyndgan.cli;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.asyndgan.cli.plan.ComputeThreads;
+import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunDisk;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunLock;
 import org.asyndgan.cli.plan.RunMemory;
-import org.asyndgan.cli.plan.RunPlan;
+import org.asyndgan.cli.plan.RunPlanner;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.LivePage;
 import org.asyndgan.cli.run.LocalRun;
 import org.asyndgan.imaging.dataset.Structures;
+import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
@@ -39,7 +41,7 @@ final class LocalOptions {
     boolean resume;
 
     @Option(names = "--no-baselines", description = "Trains only the U-Net on synthetic images alone.")
-    private boolean noBaselines;
+    boolean noBaselines;
 
     @Option(
             names = "--privacy-epsilon",
@@ -70,57 +72,52 @@ final class LocalOptions {
 
     private final boolean isDemo;
 
-    /** The demo trains no U-Nets on both kinds of images, and does not explain what was derived from its data. */
+    /** The demo defaults to the quick preset, and does not explain what was derived from its data. */
     LocalOptions(boolean isDemo) {
         this.isDemo = isDemo;
-    }
-
-    static RunFlags runFlags(RunSettings defaults) {
-        return new RunFlags(defaults)
-                .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
-                .showing("from the data", "discriminator.augmented");
     }
 
     /**
      * Starts or resumes a run and returns the exit code.
      *
-     * @param given run settings by path, including the name; {@link RunPlan} chooses defaults for some of the rest
+     * @param preset empty if the user chose none; a resumed run then keeps its own
+     * @param overrides the user's run settings by path, including the name
+     * @param scoring applies unless the user asked for no baselines
      */
-    int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
-        Instant start = Instant.now();
+    int execute(Optional<Preset> preset, Map<String, Object> overrides, Path data, Scoring scoring) {
         LogFile.anywhere();
         if (threads < 0) {
             throw new IllegalArgumentException("--threads " + threads + " must be at least 1, or 0 for the default");
         }
-        RunSettings requested = RunSettings.DEFAULT.with(given);
-        RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
+        var planner = new RunPlanner(preset.orElse(isDemo ? Preset.QUICK : Preset.DEFAULT), overrides);
+        RunSettings requested = planner.requested();
+        LocalSettings local = local(data, noBaselines ? Scoring.SYNTHETIC_ONLY : scoring);
         RunLock lock = RunLock.acquire(runs, requested.name());
         try (lock;
                 Screen screen = Screen.open()) {
             RunFolder folder =
                     resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
             if (resume) {
-                folder.requireUnchanged(folder.run().with(given), plan.local());
+                folder.requireUnchanged(folder.run().with(preset.isPresent() ? planner.fixed() : overrides), local);
             }
             if (Files.exists(folder.report())) {
                 screen.note("Run " + requested.name() + " is already finished. Report: " + folder.report());
                 return 0;
             }
             screen.stage("Reading the images in " + (resume ? folder.data() : data));
-            LocalData images = resume ? LocalData.of(folder) : prepare(requested, plan, folder, screen);
+            LocalData images = resume ? LocalData.of(folder) : prepare(planner, local, folder, screen);
             LogFile.at(folder.log("command"));
             Engine.useThreads(ComputeThreads.settle(
                     folder, threads, Threads.available(), images.sites().size(), screen::note));
-            Optional<Instant> deadline = resume ? Optional.empty() : plan.deadline(start);
-            return new LocalRun(folder, images, screen, page, deadline, WorkerFlags::parse).execute(isDemo);
+            return new LocalRun(folder, images, screen, page, WorkerFlags::parse).execute(isDemo);
         }
     }
 
     /** Validates the run before it starts and saves its settings. A rejected run leaves no folder behind. */
-    private LocalData prepare(RunSettings requested, RunPlan plan, RunFolder folder, Screen screen) {
+    private LocalData prepare(RunPlanner planner, LocalSettings local, RunFolder folder, Screen screen) {
         try {
             LocalData data =
-                    LocalData.of(plan.local(), folder, requested.image().plane());
+                    LocalData.of(local, folder, planner.requested().image().plane());
             screen.note(data.describe());
             // The summary is of the user's folder. The run's copy declares all classes.
             Structures.requirePublishableNames(data.summary().sites().stream()
@@ -131,22 +128,30 @@ final class LocalOptions {
             } else {
                 screen.show(data.inspection(), warnings.accepted());
             }
-            RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
-            if (data.summary().profile().lacksChannels()
-                    || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
+            DataProfile profile = data.summary().profile();
+            RunSettings run = planner.plan(profile, local.hasDifferentialPrivacy());
+            data.warnings(run, local).forEach(screen::note);
+            if (profile.lacksChannels()
+                    || planner.overrides().keySet().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
                 // Loading fails if a label value or a channel does not fit the run.
                 data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
             }
-            RunMemory memory = RunMemory.of(run, data.sites().size(), plan.denoisers(run, data));
+            int denoisers = local.withholdsDenoisers() ? 0 : RunPlanner.denoisers(run, profile);
+            RunMemory memory = RunMemory.of(run, data.sites().size(), denoisers);
+            if (!isDemo || denoisers == 0) {
+                screen.note(RunPlanner.describeStages(run, denoisers));
+            }
             if (!isDemo) {
-                RunPlan.describeImages(run, data).forEach(screen::note);
+                screen.note(DataSettings.describe(run, profile));
+                screen.note("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
+                        + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));
                 screen.note(memory.describe());
             }
             memory.require();
             LocalStack.requireOpenFiles(data.sites().size());
             RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs)
                     .require();
-            folder.keep(run, plan.local());
+            folder.keep(run, local);
             return data;
         } catch (RuntimeException e) {
             folder.discard();
@@ -154,7 +159,7 @@ final class LocalOptions {
         }
     }
 
-    private LocalSettings local(Path data) {
+    private LocalSettings local(Path data, Scoring scoring) {
         if (privacyEpsilon != null) {
             properties.put(LocalSettings.EPSILON, privacyEpsilon.toString());
         }
@@ -169,6 +174,6 @@ final class LocalOptions {
                         + " synthetic images, which makes the comparison unfair; add --no-baselines");
             }
         }
-        return new LocalSettings(data.toString(), labels.rules, !noBaselines, !noBaselines && !isDemo, properties);
+        return new LocalSettings(data.toString(), labels.rules, scoring, properties);
     }
 }

@@ -5,15 +5,15 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.cli.plan.DataSettings;
-import org.asyndgan.cli.plan.DatasetForecast;
-import org.asyndgan.cli.plan.DraftSchedule;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunDisk;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.ProfileChecks;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan plan mercy.json st-mary.json --run liver --out liver.json",
             "  ./asyndgan generator --kit kits/generator --run-file liver.json"
         })
-@MainOptions({"--run", "--out", "--accept", "--steps", "--mode", "--image-size", "--image-spacing"})
+@MainOptions({"--run", "--out", "--accept", "--preset", "--mode", "--image-size", "--image-spacing"})
 public final class PlanCommand implements Callable<Integer> {
 
     @Spec
@@ -55,28 +55,21 @@ public final class PlanCommand implements Callable<Integer> {
     private final WarningOption warnings = new WarningOption();
 
     @Mixin
-    private final RunFlags flags = runFlags();
-
-    static RunFlags runFlags(String... withoutFlag) {
-        return new RunFlags(RunSettings.DEFAULT, withoutFlag)
-                .showing("from the data", "image.size")
-                .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new));
-    }
+    private final RunFlags flags = RunFlags.ofPlan(Preset.DEFAULT);
 
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         DataProfile data = ProfileFile.read(profiles);
         List<Warning> found = ProfileChecks.withoutFiles(data);
-        Plane plane = RunSettings.DEFAULT.with(flags.given()).image().plane();
+        Plane plane = flags.planner().requested().image().plane();
         if (plane != Plane.NONE && plane != data.grid().plane()) {
             throw new IllegalArgumentException("The profiles were not measured in the " + plane
                     + " plane; omit --image-plane, or ask the sites to pass it to inspect");
         }
-        int denoisers = DraftSchedule.denoisers(data);
-        RunSettings run = DraftSchedule.DEFAULT.applyTo(plan(data, found, flags, out), flags::isGiven, denoisers);
-        out.println(DraftSchedule.describe(run, denoisers));
-        DatasetForecast.describe(run, data).forEach(out::println);
+        RunSettings run = plan(data, found, flags, out);
+        out.println(RunPlanner.describeStages(run, RunPlanner.denoisers(run, data)));
+        RunDisk.describe(run, data).forEach(out::println);
         if (found.stream().anyMatch(Warning::spoilsScores)) {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");
@@ -103,9 +96,7 @@ public final class PlanCommand implements Callable<Integer> {
     static RunSettings plan(DataProfile data, List<Warning> warnings, RunFlags flags, PrintWriter out) {
         ProfileTable.lines(data).forEach(out::println);
         warnings.forEach(out::println);
-        Map<String, Object> given = flags.given();
-        RunSettings run =
-                RunFlags.checked(DataSettings.apply(RunSettings.DEFAULT.with(given), given.keySet(), data, false));
+        RunSettings run = flags.planner().plan(data, /* isPrivate= */ false);
         List<Warning> lost = ProfileChecks.lostClasses(data, run.dataset());
         lost.forEach(out::println);
         if (warnings.isEmpty() && lost.isEmpty()) {

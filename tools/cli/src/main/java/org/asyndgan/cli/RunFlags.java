@@ -1,11 +1,9 @@
 package org.asyndgan.cli;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -16,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleAugmentation;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,9 +30,7 @@ import picocli.CommandLine.TypeConversionException;
  */
 public final class RunFlags {
 
-    private static final List<String> PRESETS = List.of("private", "paper", "paper-brain", "paper-nuclei");
-
-    /** The settings that {@code train} and {@code experiment} derive from the data. */
+    /** The settings that the planner derives from the data. */
     public static final List<String> FROM_DATA = Stream.of(
                     "channels",
                     "labels",
@@ -86,11 +84,9 @@ public final class RunFlags {
     @Option(
             names = "--preset",
             paramLabel = "NAME",
-            description = "Predefined settings: private (small discriminators, for differential privacy), paper (the"
-                    + " paper's networks and learning rates, without a draft), paper-brain"
-                    + " or paper-nuclei (also its image size and steps, for a GPU). By default, hospitals decline the paper's"
-                    + " presets: each site needs --allow discriminator.kind=PATCH, and for paper-brain also"
-                    + " --allow steps=1..226000.")
+            description =
+                    "Sizes of the networks and lengths of the stages: quick (the demo's), default, large (for a GPU),"
+                            + " or paper (the paper's networks, without a draft). docs/tutorial.md lists them and their variants.")
     private String preset;
 
     /** Creates flags for all settings except the paths in {@code withoutFlag} and {@link #ONLY_IN_RUN_FILE}. */
@@ -98,6 +94,13 @@ public final class RunFlags {
         this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
+    }
+
+    /** Creates the flags of a command that plans its run, with the defaults of a preset in their help. */
+    public static RunFlags ofPlan(Preset preset, String... withoutFlag) {
+        RunFlags flags =
+                new RunFlags(preset.settings(), withoutFlag).showing("from the data", FROM_DATA.toArray(String[]::new));
+        return preset.read().containsKey("image.size") ? flags : flags.showing("from the data", "image.size");
     }
 
     /** Shows {@code text} in the help in place of the default value of the given settings. */
@@ -118,11 +121,7 @@ public final class RunFlags {
      * @throws IllegalArgumentException if a setting is invalid or the networks do not fit the images
      */
     public RunSettings settings() {
-        return checked(defaults.with(given()));
-    }
-
-    /** Returns the settings if workers can train with them, or throws {@link IllegalArgumentException}. */
-    public static RunSettings checked(RunSettings run) {
+        RunSettings run = defaults.with(given());
         run.requireNetworksFit();
         SampleAugmentation.parse(run.segmentation().augmentation());
         return run;
@@ -134,9 +133,25 @@ public final class RunFlags {
      * @throws IllegalArgumentException if the preset is unknown or the file is unreadable
      */
     public Map<String, Object> given() {
+        Map<String, Object> given =
+                new LinkedHashMap<>(preset().map(Preset::read).orElse(Map.of()));
+        given.putAll(overrides());
+        return given;
+    }
+
+    /** Returns the planner for these flags, with the default preset unless the user chose another. */
+    public RunPlanner planner() {
+        return new RunPlanner(preset().orElse(Preset.DEFAULT), overrides());
+    }
+
+    Optional<Preset> preset() {
+        return Optional.ofNullable(preset).map(Preset::named);
+    }
+
+    /** Returns the overrides from the run file and flags, without the preset's. */
+    Map<String, Object> overrides() {
         Map<String, Object> given = new LinkedHashMap<>();
         try {
-            given.putAll(preset == null ? Map.of() : RunSettings.valuesIn(presetJson()));
             given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
         } catch (IOException e) {
             throw new IllegalArgumentException(
@@ -151,16 +166,6 @@ public final class RunFlags {
 
     public boolean isGiven(String path) {
         return given().containsKey(path);
-    }
-
-    private String presetJson() throws IOException {
-        if (!PRESETS.contains(preset)) {
-            throw new IllegalArgumentException(
-                    "There is no preset '" + preset + "'; choose one of " + String.join(", ", PRESETS));
-        }
-        try (InputStream json = RunFlags.class.getResourceAsStream(preset + ".json")) {
-            return new String(json.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     @Spec

@@ -1,10 +1,10 @@
 package org.asyndgan.cli;
 
 import java.nio.file.Path;
-import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import org.asyndgan.cli.plan.LocalSettings;
-import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.runtime.InitialWeights;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +20,15 @@ import picocli.CommandLine.Option;
                     + " background. A fifth of the patients is held out for testing, unless the data defines a split."
         },
         footer = "  ./asyndgan train --data /data/nuclei --run first")
-@MainOptions({"--data", "--run", "--hours", "--resume", "--label-map", "--accept", "--no-baselines", "--privacy-epsilon"
+@MainOptions({
+    "--data",
+    "--run",
+    "--preset",
+    "--resume",
+    "--label-map",
+    "--accept",
+    "--compare-sites",
+    "--privacy-epsilon"
 })
 public final class TrainCommand implements Callable<Integer> {
 
@@ -28,11 +36,9 @@ public final class TrainCommand implements Callable<Integer> {
     private Path data;
 
     @Option(
-            names = "--hours",
-            paramLabel = "X",
-            description =
-                    "Time budget in hours; the patches, the draft and the steps of a new run are chosen to fit (default: at most 1).")
-    private Double hours;
+            names = "--compare-sites",
+            description = "Also scores each site's own images, alone and after pre-training on the synthetic ones.")
+    private boolean comparesSites;
 
     @Option(
             names = "--initial-weights",
@@ -44,9 +50,7 @@ public final class TrainCommand implements Callable<Integer> {
     private final LocalOptions options = new LocalOptions(/* isDemo= */ false);
 
     @Mixin
-    private final RunFlags flags = LocalOptions.runFlags(RunSettings.DEFAULT)
-            .showing("from the data", "image.size")
-            .showing("chosen to fit --hours", "steps", "draft.size", "draft.width", "draft.steps", "draft.siteSteps");
+    private final RunFlags flags = RunFlags.ofPlan(Preset.DEFAULT);
 
     @Override
     public Integer call() {
@@ -59,6 +63,14 @@ public final class TrainCommand implements Callable<Integer> {
                     LocalSettings.INITIAL_WEIGHTS,
                     initialWeights.toAbsolutePath().toString());
         }
-        return options.execute(flags.given(), data, hours == null ? OptionalDouble.empty() : OptionalDouble.of(hours));
+        if (comparesSites && options.noBaselines) {
+            throw new IllegalArgumentException(
+                    "--compare-sites adds baselines, and --no-baselines removes them all; choose one");
+        }
+        return options.execute(
+                flags.preset(),
+                flags.overrides(),
+                data,
+                comparesSites ? Scoring.EACH_SITE_PRETRAINED : Scoring.ALL_REAL);
     }
 }

@@ -57,8 +57,8 @@ class AsyndganTest {
 
     @Test
     void helpAllHasTheOtherOptionsButNotThoseOfOtherRoles() {
-        assertThat(output("train", "--help")).contains("--hours").doesNotContain("--generator-width");
-        assertThat(output("train", "--help-all")).contains("--hours", "--generator-width");
+        assertThat(output("train", "--help")).contains("--preset").doesNotContain("--generator-width");
+        assertThat(output("train", "--help-all")).contains("--preset", "--generator-width");
         assertThat(output("site", "--help-all")).contains("--privacy-delta").doesNotContain("--segmentation-steps");
     }
 

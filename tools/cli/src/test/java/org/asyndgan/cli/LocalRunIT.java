@@ -36,7 +36,7 @@ class LocalRunIT {
     @BeforeAll
     static void trains() throws IOException {
         tiny = TinyTraining.in(folder);
-        tiny.train("first", "--mode=sync");
+        tiny.train("first", "--mode=sync", "--compare-sites");
         first = RunFolder.existing(tiny.runs(), "first");
     }
 
@@ -87,6 +87,7 @@ class LocalRunIT {
     @Test
     void aFinishedRunIsNotProlonged() {
         assertThat(TinyTraining.refused(resume("--steps=20"))).contains("steps 10, not 20");
+        assertThat(TinyTraining.refused(resume("--preset=large"))).contains("batchSize 2, not 4");
     }
 
     @Test
@@ -126,7 +127,13 @@ class LocalRunIT {
 
     private static String[] resume(String flag) {
         return new String[] {
-            "train", "--resume", "--run=first", "--runs=" + tiny.runs(), "--data=" + folder.resolve("data"), flag
+            "train",
+            "--resume",
+            "--compare-sites",
+            "--run=first",
+            "--runs=" + tiny.runs(),
+            "--data=" + folder.resolve("data"),
+            flag
         };
     }
 

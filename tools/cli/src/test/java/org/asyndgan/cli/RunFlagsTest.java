@@ -80,7 +80,8 @@ class RunFlagsTest {
     @Test
     void refusesAnUnknownPresetAndAMissingFile() {
         assertThatThrownBy(parse("--preset=papers")::settings)
-                .hasMessage("There is no preset 'papers'; choose one of private, paper, paper-brain, paper-nuclei");
+                .hasMessage(
+                        "There is no preset 'papers'; choose one of quick, default, large, paper, paper-brain, paper-nuclei, private");
         assertThatThrownBy(parse("--run-file=nowhere.json")::settings)
                 .hasMessageStartingWith("--run-file nowhere.json cannot be read: ");
     }

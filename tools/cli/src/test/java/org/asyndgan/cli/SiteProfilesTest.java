@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.DataSettings;
-import org.asyndgan.cli.plan.DraftSchedule;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -340,7 +341,7 @@ class SiteProfilesTest {
                 site.write(order.substring(s, s + 1));
             }
             runs.add(planned(order.substring(2), order.substring(0, 1), order.substring(1, 2)));
-            runs.add(DraftSchedule.DEFAULT.applyTo(settings(), path -> false, 3));
+            runs.add(settings());
         }
 
         assertThat(runs)
@@ -492,11 +493,8 @@ class SiteProfilesTest {
     }
 
     private RunSettings settings() {
-        return DataSettings.apply(
-                RunSettings.DEFAULT,
-                Set.of(),
-                DatasetSummary.of(DatasetFolder.open(data())).profile(),
-                false);
+        return new RunPlanner(Preset.DEFAULT, Map.of())
+                .plan(DatasetSummary.of(DatasetFolder.open(data())).profile(), false);
     }
 
     private LabelMap firstMask(RunSettings run) {

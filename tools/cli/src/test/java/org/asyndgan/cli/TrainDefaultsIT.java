@@ -34,7 +34,7 @@ class TrainDefaultsIT {
                 "--draft-steps=2",
                 "--generator-samples=3",
                 "--segmentation-steps=2",
-                "--no-baselines",
+                "--draft-site-steps=2",
                 "--no-live",
                 "--accept=all");
 
@@ -62,10 +62,11 @@ class TrainDefaultsIT {
                 .containsSubsequence("The data set is written", "Scoring the data set")
                 .doesNotContain("...", "| ---");
         List<String> ending = lines.subList(lines.lastIndexOf("") + 1, lines.size());
-        assertThat(ending).hasSizeLessThanOrEqualTo(15);
+        assertThat(ending).noneMatch(line -> line.contains("site's")).hasSizeLessThanOrEqualTo(15);
         assertThat(String.join("\n", ending))
                 .containsSubsequence(
                         "synthetic images only",
+                        "all real images",
                         dataset.toString(),
                         run.report().toString(),
                         "nnUNetv2_train");

@@ -16,10 +16,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.cli.plan.DataSettings;
-import org.asyndgan.cli.plan.DraftSchedule;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.RunPlanner;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -102,14 +104,8 @@ class VolumesTest {
 
         DatasetFolder found = DatasetFolder.open(data);
         assertThat(run)
-                .isEqualTo(DraftSchedule.DEFAULT.applyTo(
-                        DataSettings.apply(
-                                RunSettings.DEFAULT,
-                                Set.of(),
-                                DatasetSummary.of(found).profile(),
-                                false),
-                        path -> false,
-                        1));
+                .isEqualTo(new RunPlanner(Preset.DEFAULT, Map.of())
+                        .plan(DatasetSummary.of(found).profile(), false));
         assertThat(run.image().channels()).containsExactly("CT:-160..240");
         assertThat(run.image().classNames()).containsExactly("background", "liver");
         assertThat(run.image().spacing()).isEqualTo(1);
@@ -172,7 +168,7 @@ class VolumesTest {
                     .write(folder.resolve("long/" + name + ".nii"));
         }
         RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.SAGITTAL);
-        var local = new LocalSettings(folder.resolve("long").toString(), List.of(), true, Map.of());
+        var local = new LocalSettings(folder.resolve("long").toString(), List.of(), Scoring.ALL_REAL, Map.of());
         LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
 
         RunSettings run = DataSettings.apply(
@@ -230,7 +226,7 @@ class VolumesTest {
 
     @Test
     void aRunKeepsTheirSplitAndClassNames() {
-        LocalSettings settings = new LocalSettings(data.toString(), List.of(), true, Map.of());
+        LocalSettings settings = new LocalSettings(data.toString(), List.of(), Scoring.ALL_REAL, Map.of());
         RunFolder run = RunFolder.create(folder.resolve("runs"), "first");
         LocalData begun = LocalData.of(settings, run, Plane.NONE);
 

@@ -160,6 +160,11 @@ class WrongInputTest {
     }
 
     @Test
+    void comparisonsWithoutBaselines() {
+        assertReported(train(data, "--compare-sites", "--no-baselines"), 1, "--compare-sites", "choose one");
+    }
+
+    @Test
     void aSiteNamedAll() throws IOException {
         Files.move(data.resolve("north"), data.resolve("all"));
 

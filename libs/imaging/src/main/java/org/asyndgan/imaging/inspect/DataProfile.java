@@ -53,6 +53,16 @@ public final class DataProfile {
         return sites;
     }
 
+    /** The number of sites that train. */
+    public int trainingSites() {
+        return training.size();
+    }
+
+    /** The number of annotated pictures or slices in all training cases. */
+    public long trainingImages() {
+        return training.stream().mapToLong(SiteProfile::trainingImages).sum();
+    }
+
     /**
      * Checks that the classes and channels fit into one run.
      *

@@ -35,8 +35,7 @@ public final class ComputeThreads {
             notes.accept("The run keeps --threads " + threads + ", so that it can be replayed; --threads " + share
                     + " suits this machine");
         } else if (threads > 1) {
-            notes.accept("Each network computes on " + threads
-                    + " threads (--threads), so the run may be faster than estimated");
+            notes.accept("Each network computes on " + threads + " threads (--threads)");
         }
         folder.keepThreads(threads);
         return threads;

@@ -50,7 +50,7 @@ public final class DataSettings {
     /**
      * Returns the run with the settings that suit the data. Images keep their resolution unless a size or spacing is given.
      *
-     * @param given paths of the settings that the user specified
+     * @param given paths of the settings that the user or the preset specified
      * @param data measured in the plane that the user specified, if any
      * @param isPrivate whether the sites use differential privacy, which does not cover body masks
      * @throws org.asyndgan.base.CodedException ADG-210 if the sites' units differ and the user has not chosen the channels
@@ -61,10 +61,11 @@ public final class DataSettings {
         settings.chooseClasses();
         settings.chooseForPartialLabels();
         settings.choose("image.symmetry", data.symmetry());
+        settings.choose("image.patch", Math.max(PATCH, run.sizeMultiple()));
         if (data.grid().hasVolumes()) {
             settings.chooseForVolumes(data.grid(), isPrivate);
         } else {
-            settings.chooseForPictures(data.grid(), isPrivate);
+            settings.chooseForPictures(data.grid());
         }
         RunSettings suited = run.with(settings.chosen);
         // Fails for an unknown label now, rather than when the masks have arrived.
@@ -123,8 +124,8 @@ public final class DataSettings {
         }
     }
 
-    /** Pictures keep their resolution up to the largest size, whatever the time budget is. */
-    private void chooseForPictures(Grid grid, boolean isPrivate) {
+    /** Pictures keep their resolution up to the largest size. */
+    private void chooseForPictures(Grid grid) {
         RunSettings.ImageSettings image = requested.image();
         choose("image.sourceSize", (int) Math.min(
                 MAX_SOURCE_SIZE, Math.round(grid.shorterSide() * (image.fit() == Fit.RESIZE ? grid.aspect() : 1))));
@@ -132,21 +133,11 @@ public final class DataSettings {
             return;
         }
         int unit = requested.sizeMultiple();
-        int limit = requested.hasDraft() && !isPrivate ? MAX_SIZE : MAX_WHOLE_PICTURE;
+        int limit = requested.hasDraft() ? MAX_SIZE : MAX_WHOLE_PICTURE;
         long size = image.loadSize() > 0
                 ? image.loadSize() / unit * (long) unit
                 : sizeFor(grid, image.spacing() > 0 ? image.spacing() : 1);
         choose("image.size", (int) Math.max(MIN_SIZE, Math.min(limit, size)));
-        choosePatches();
-    }
-
-    /** The U-Nets' larger patches come in smaller batches, so that a step costs the same. */
-    private void choosePatches() {
-        choose("image.patch", Math.max(PATCH, requested.sizeMultiple()));
-        RunSettings sized = requested.with(chosen);
-        double ratio = Math.pow((double) sized.patchSize() / sized.uNetPatchSize(), 2);
-        choose("segmentation.batchSize", (int)
-                Math.max(1, Math.round(requested.segmentation().batchSize() * ratio)));
     }
 
     /** The smallest image size that fits the networks and holds the field of view at this spacing. */
@@ -174,7 +165,6 @@ public final class DataSettings {
         } else {
             chooseWholeSlices(grid);
         }
-        choosePatches();
     }
 
     /** Chooses the image size that holds whole slices at the run's spacing or, if it has none, at the data's own. */

@@ -2,6 +2,7 @@ package org.asyndgan.cli.plan;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
@@ -14,6 +15,8 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -58,7 +61,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                             + " images, or fill in the manifest's split column.");
         }
         LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));
-        if (data.siteIds().contains(new SiteId("all")) && local.baselines()) {
+        if (data.siteIds().contains(new SiteId("all")) && local.scoring() != Scoring.SYNTHETIC_ONLY) {
             throw new CodedException(
                     ErrorCode.SITE_NAME_INVALID,
                     "Site all in " + local.data() + " uses a name that is reserved for the baseline trained on all"
@@ -75,6 +78,21 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                 + summary.cases(Split.TEST) + " held-out test cases, " + "channels "
                 + String.join(", ", Modality.names(summary.profile().channels()))
                 + ", " + summary.classes().classes() + " classes including the background";
+    }
+
+    /** Returns a warning for each class or channel that the run would lose, and for body masks that miss the body. */
+    public List<String> warnings(RunSettings run, LocalSettings local) {
+        List<String> warnings = new ArrayList<>();
+        ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(lost -> warnings.add(lost.toString()));
+        warnings.addAll(NameCheck.unusedChannels(folder, run.dataset()));
+        if (run.image().body() && !local.withholdsBody()) {
+            for (SiteFolder site : sites()) {
+                SiteDataset.sampleBodyCoverage(site, run.dataset())
+                        .warning(site.name())
+                        .ifPresent(warnings::add);
+            }
+        }
+        return warnings;
     }
 
     /** The sites that have training images, ordered by name. */

@@ -10,12 +10,9 @@ import java.util.TreeMap;
  *
  * @param data absolute path of the folder that contains the site folders
  * @param labelMap rules for label values, such as {@code mercy:255=1}
- * @param baselines whether to train the baseline U-Nets
- * @param fineTuning whether the baselines include one U-Net per site on both its own and the synthetic images
  * @param properties worker properties by full name, such as {@code asyndgan.site.copy-check}
  */
-public record LocalSettings(
-        String data, List<String> labelMap, boolean baselines, boolean fineTuning, Map<String, String> properties) {
+public record LocalSettings(String data, List<String> labelMap, Scoring scoring, Map<String, String> properties) {
 
     /** The property that turns differential privacy on. */
     public static final String EPSILON = "asyndgan.site.privacy-epsilon";
@@ -29,11 +26,6 @@ public record LocalSettings(
         properties = Map.copyOf(properties);
     }
 
-    /** Creates the settings of a run with all baselines or with none. */
-    public LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
-        this(data, labelMap, baselines, baselines, properties);
-    }
-
     public boolean hasDifferentialPrivacy() {
         return properties.containsKey(EPSILON);
     }
@@ -44,12 +36,8 @@ public record LocalSettings(
     }
 
     /** Whether the sites train no denoisers, on request or because differential privacy would not cover them. */
-    boolean withholdsDenoisers() {
+    public boolean withholdsDenoisers() {
         return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-denoiser"));
-    }
-
-    boolean hasInitialWeights() {
-        return properties.containsKey(INITIAL_WEIGHTS);
     }
 
     public boolean withholdsSliceOrder() {
@@ -59,7 +47,9 @@ public record LocalSettings(
     /** Returns all settings, keyed by name. */
     public Map<String, Object> values() {
         Map<String, Object> values = new TreeMap<>(properties);
-        values.putAll(Map.of("data", data, "labelMap", labelMap, "baselines", baselines));
+        values.putAll(Map.of("data", data, "labelMap", labelMap));
+        values.put("--no-baselines", scoring == Scoring.SYNTHETIC_ONLY);
+        values.put("--compare-sites", scoring == Scoring.EACH_SITE_PRETRAINED);
         return values;
     }
 }

@@ -3,9 +3,11 @@ package org.asyndgan.cli.plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -28,13 +30,28 @@ public record RunDisk(long log, long free) {
         return new RunDisk(ofBatches(run, sites) + dataset, free(folder));
     }
 
+    /** Describes the size of a federation's data set, and the disk space that the run needs on the brokers. */
+    public static List<String> describe(RunSettings run, DataProfile data) {
+        long images = data.trainingImages();
+        long samples =
+                run.samples(run.asksForVolumes() ? images : images * run.image().views());
+        long bytes = samples * run.bytesPerSample();
+        long batches = ofBatches(run, data.trainingSites());
+        return List.of(
+                "Data set: about " + samples + " synthetic images for " + images + " real ones, "
+                        + RunMemory.size(bytes) + "; choose another size with --generator-samples",
+                "Brokers' disk: up to " + RunMemory.size(bytes + batches)
+                        + " per replica, besides the compressed masks. The data set stays until its topic is deleted, and "
+                        + RunMemory.size(batches) + " of batches and gradients expire with the retention period");
+    }
+
     /** The bytes of all batches and gradients of a run. */
-    static long ofBatches(RunSettings run, int sites) {
+    private static long ofBatches(RunSettings run, int sites) {
         long batch = FloatTensor.elements(run.batchShape());
         // If no site has a denoiser, the draft's steps have ordinary batches.
         long first = Math.max(batch, FloatTensor.elements(run.draftBatchShape()));
         long elements = run.draftSteps() * first + (run.steps() - run.draftSteps()) * batch;
-        return RunPlan.answersPerStep(run, sites) * elements * BYTES_PER_ELEMENT;
+        return RunPlanner.answersPerStep(run, sites) * elements * BYTES_PER_ELEMENT;
     }
 
     /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */

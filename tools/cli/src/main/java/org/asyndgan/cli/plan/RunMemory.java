@@ -46,10 +46,6 @@ public record RunMemory(
         total().require();
     }
 
-    boolean fits() {
-        return total().shortage().isEmpty();
-    }
-
     private MemoryEstimate total() {
         return Stream.concat(
                         Collections.nCopies(sites, discriminator).stream(),

@@ -1,7 +1,7 @@
 /**
  * Prepares a run on this machine before any process starts.
  *
- * <p>{@code RunFolder} holds its files and {@code LocalData} holds its images. {@code RunPlan} chooses the settings
- * that were not given. The other types estimate time, memory and disk space.
+ * <p>{@code RunFolder} holds its files and {@code LocalData} holds its images. {@code RunPlanner} chooses the settings
+ * that were not given. The other types estimate memory and disk space.
  */
 package org.asyndgan.cli.plan;

@@ -3,7 +3,6 @@ package org.asyndgan.cli.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.cli.plan.RunForecast;
 import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.cli.report.RunReport.GanSummary;
 import org.asyndgan.cli.report.RunReport.SiteTraffic;
@@ -58,7 +57,7 @@ final class ReportPage {
                     "<pre>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</pre>"));
         }
         List<List<String>> settings = new ArrayList<>();
-        settings.add(List.of("total time", RunForecast.time(report.wallSeconds())));
+        settings.add(List.of("total time", (long) Math.ceil(report.wallSeconds() / 60.0) + " min"));
         report.provenance().forEach((name, value) -> settings.add(List.of(name, value.toString())));
         details.add(Html.details(
                 "Machine, versions and settings", new TextTable(List.of("name", "value"), settings).html()));

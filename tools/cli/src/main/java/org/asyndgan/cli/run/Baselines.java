@@ -30,7 +30,6 @@ final class Baselines implements AutoCloseable {
     private final Map<String, Long> steps = new ConcurrentHashMap<>();
     private final RunSettings run;
     private Comparison comparison;
-    private int onRealImages;
 
     Baselines(RunSettings run) {
         this.run = run;
@@ -40,10 +39,9 @@ final class Baselines implements AutoCloseable {
     void start(LocalData data, RunFolder folder) {
         comparison = Comparison.ofBaselines(
                 run, data.folder(), data.summary(), folder.path().resolve("baselines"));
-        for (TrainingSet set : TrainingSet.baselines(data.siteNames())) {
+        for (TrainingSet set : folder.local().scoring().baselines(data.siteNames())) {
             scores.add(CompletableFuture.supplyAsync(() -> score(set, List.of()), threads));
         }
-        onRealImages = scores.size();
     }
 
     /** Adds each site's U-Net on both kinds of images. The samples must stay readable until this is closed. */
@@ -75,10 +73,9 @@ final class Baselines implements AutoCloseable {
         return steps.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Whether the U-Nets on real images have their scores, and if asked also those on both kinds. Rethrows a failure. */
-    boolean areDone(boolean withCombined) {
-        return finished().size() == count()
-                || (!withCombined && scores.subList(0, onRealImages).stream().allMatch(CompletableFuture::isDone));
+    /** Whether all U-Nets have their scores. Rethrows a failure. */
+    boolean areDone() {
+        return finished().size() == count();
     }
 
     /** Returns the scores available so far, and rethrows the exception of any failed training. */

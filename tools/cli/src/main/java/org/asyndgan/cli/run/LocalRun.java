@@ -4,17 +4,16 @@ import static org.asyndgan.cli.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.cli.run.ManagedWorkers.SEGMENTER;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.kafka.link.RunCatalog;
@@ -47,7 +46,6 @@ public final class LocalRun {
     private final LocalData data;
     private final Screen screen;
     private final LivePage page;
-    private final Optional<Instant> deadline;
     private final RunRecorder recorder;
     private final LocalStack stack;
     private final LocalWorkers workers;
@@ -60,7 +58,6 @@ public final class LocalRun {
     /**
      * Prepares a run whose settings have been saved in {@code folder}.
      *
-     * @param deadline the time after which the run no longer waits for the U-Nets on both kinds of images
      * @param parser reads a worker's command line
      */
     public LocalRun(
@@ -68,14 +65,12 @@ public final class LocalRun {
             LocalData data,
             Screen screen,
             LivePage page,
-            Optional<Instant> deadline,
             Function<List<String>, WorkerArguments> parser) {
         this.folder = folder;
         this.run = folder.run();
         this.data = data;
         this.screen = screen;
         this.page = page;
-        this.deadline = deadline;
         this.recorder = new RunRecorder(run, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
         this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser, screen::note);
@@ -154,7 +149,7 @@ public final class LocalRun {
             screen.stage("Each site checks that its denoiser has not memorised those images");
             await(read, areSitesReady);
         }
-        if (folder.local().baselines()) {
+        if (folder.local().scoring() != Scoring.SYNTHETIC_ONLY) {
             baselines.start(data, folder);
             baselines.useCores(
                     Runtime.getRuntime().availableProcessors() - data.sites().size());
@@ -212,7 +207,7 @@ public final class LocalRun {
     /** Returns the scores, starting with that of the U-Net on the synthetic images. */
     private List<UNetScore> trainUNets(BooleanSupplier read, SampleFile samples) {
         workers.start(SEGMENTER);
-        if (folder.local().fineTuning()) {
+        if (folder.local().scoring() == Scoring.EACH_SITE_PRETRAINED) {
             baselines.addCombined(data, samples.samples());
         }
         screen.stage(
@@ -225,14 +220,9 @@ public final class LocalRun {
         await(read, () -> {
             long done = baselines.steps() + (workers.isDone(SEGMENTER) ? each : recorder.segmentationStep());
             screen.progress("steps", done, each * (baselines.count() + 1), "");
-            boolean isLate = deadline.filter(Instant.now()::isAfter).isPresent();
-            return baselines.areDone(/* withCombined= */ !isLate) && workers.isDone();
+            return baselines.areDone() && workers.isDone();
         });
         List<UNetScore> scores = new ArrayList<>(baselines.finished());
-        if (scores.size() < baselines.count()) {
-            screen.note("To keep to --hours, " + (baselines.count() - scores.size())
-                    + " of the U-Nets on both kinds of images are left out; `./asyndgan evaluate` trains them");
-        }
         baselines.close();
         scores.add(0, UNetScore.read(folder.stateOf(SEGMENTER).resolve("score.json")));
         return scores;

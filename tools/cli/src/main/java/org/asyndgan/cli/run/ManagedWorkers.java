@@ -11,6 +11,7 @@ import java.util.Set;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -50,7 +51,7 @@ public final class ManagedWorkers implements AutoCloseable {
             RunFolder folder,
             Map<String, String> properties,
             List<String> javaOptions) {
-        folder.keep(run, new LocalSettings(data.toString(), List.of(), false, properties));
+        folder.keep(run, new LocalSettings(data.toString(), List.of(), Scoring.SYNTHETIC_ONLY, properties));
         this.run = folder.run();
         this.data = LocalData.of(folder);
         this.link = RunFolder.link(stack);

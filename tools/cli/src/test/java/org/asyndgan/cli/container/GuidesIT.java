@@ -90,7 +90,7 @@ class GuidesIT {
                     .forEach((port, free) -> replacements.put(port, ":" + free.getLocalPort() + " "));
         }
         replacements.put("docker compose", hasPlugin ? "docker compose" : "docker-compose");
-        replacements.put("--steps 20000", SMALL_RUN);
+        replacements.put("--preset default", SMALL_RUN);
         replacements.put("/data/held-out", "'" + IMAGES + "'");
         replacements.put(
                 "./asyndgan", "\"$JAVA\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + Asyndgan.class.getName());

@@ -12,7 +12,7 @@ class LocalSettingsTest {
     @ParameterizedTest
     @CsvSource({"withhold-body, true, true", "withhold-body, false, false", "privacy-epsilon, 8, true"})
     void knowsWhetherTheSitesWithholdTheirBodies(String setting, String value, boolean withholds) {
-        var local = new LocalSettings("data", List.of(), true, Map.of("asyndgan.site." + setting, value));
+        var local = new LocalSettings("data", List.of(), Scoring.ALL_REAL, Map.of("asyndgan.site." + setting, value));
 
         assertThat(local.withholdsBody()).isEqualTo(withholds);
     }

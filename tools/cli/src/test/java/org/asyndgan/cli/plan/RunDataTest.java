@@ -42,7 +42,7 @@ class RunDataTest {
         for (int index = 1; index <= 10; index++) {
             write(index < 10 ? "0" + index : "10");
         }
-        settings = new LocalSettings(folder.resolve("data").toString(), List.of(), true, Map.of());
+        settings = new LocalSettings(folder.resolve("data").toString(), List.of(), Scoring.ALL_REAL, Map.of());
         run = RunFolder.create(folder.resolve("runs"), "first");
     }
 
@@ -199,7 +199,7 @@ class RunDataTest {
     }
 
     private Path volumeSite() {
-        settings = new LocalSettings(folder.resolve("volumes").toString(), List.of(), true, Map.of());
+        settings = new LocalSettings(folder.resolve("volumes").toString(), List.of(), Scoring.ALL_REAL, Map.of());
         return folder.resolve("volumes/mercy");
     }
 

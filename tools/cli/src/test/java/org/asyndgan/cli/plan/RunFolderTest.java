@@ -30,13 +30,14 @@ class RunFolderTest {
     @Test
     void refusesOtherSettingsWithAdviceThatWorks() {
         RunSettings run = RunSettings.DEFAULT.with("name", "first");
-        LocalSettings local = new LocalSettings("data", List.of("255=1"), true, Map.of());
+        LocalSettings local = new LocalSettings("data", List.of("255=1"), Scoring.ALL_REAL, Map.of());
         RunFolder folder = RunFolder.create(runs, "first");
         folder.keep(run, local);
         folder.markBegun();
 
         folder.requireUnchanged(run, local);
-        assertThatThrownBy(() -> folder.requireUnchanged(run, new LocalSettings("data", List.of(), true, Map.of())))
+        assertThatThrownBy(() ->
+                        folder.requireUnchanged(run, new LocalSettings("data", List.of(), Scoring.ALL_REAL, Map.of())))
                 .hasMessageContaining("labelMap [255=1], not []");
         assertThatThrownBy(() -> folder.requireUnchanged(run.with("learningRate", 0.002), local))
                 .hasMessageContainingAll("learningRate 5.0E-4, not 0.002", "--run first-2", "ADG-709");
@@ -47,7 +48,7 @@ class RunFolderTest {
     @Test
     void replacesARunThatFailedBeforeItsFirstStep() throws IOException {
         RunFolder failed = RunFolder.create(runs, "first");
-        failed.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), true, Map.of()));
+        failed.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), Scoring.ALL_REAL, Map.of()));
         Files.createFile(
                 Files.createDirectories(failed.stateOf("generator")).resolve("snapshot-000000000000.safetensors"));
         Files.createDirectories(failed.path().resolve("broker"));

@@ -13,6 +13,7 @@ import javax.imageio.ImageIO;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class LocalLedgersTest {
         RunFolder run = RunFolder.create(runs, RunFolder.freeName(runs, "run"));
         run.keep(
                 RunSettings.DEFAULT,
-                new LocalSettings(data.toString(), List.of(), true, Map.of(LocalSettings.EPSILON, "8")));
+                new LocalSettings(data.toString(), List.of(), Scoring.ALL_REAL, Map.of(LocalSettings.EPSILON, "8")));
         try (LocalStack stack = LocalStack.prepare(run.path())) {
             return new WorkerCommands(stack, run)
                     .byRole(LocalData.of(run)).values().stream()

@@ -10,6 +10,7 @@ import org.asyndgan.cli.plan.ComputeThreads;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,8 @@ class WorkerCommandsTest {
         RunFolder folder = RunFolder.create(runs, "first");
         folder.keep(
                 RunSettings.DEFAULT.with("name", "first"),
-                new LocalSettings("../../samples/nuclei", List.of(), true, Map.of(LocalSettings.EPSILON, "8")));
+                new LocalSettings(
+                        "../../samples/nuclei", List.of(), Scoring.ALL_REAL, Map.of(LocalSettings.EPSILON, "8")));
         ComputeThreads.settle(folder, 0, 16, 4, note -> {});
         Map<String, List<String>> commands;
         try (LocalStack stack = LocalStack.prepare(folder.path())) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.asyndgan.cli.DemoCommand;
 import org.asyndgan.cli.RunFlags;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.localstack.LocalStack;
@@ -47,7 +47,7 @@ final class AsyncCommand implements Callable<Integer> {
     private Path runs = Path.of("runs");
 
     @Mixin
-    private final RunFlags flags = new RunFlags(DemoCommand.DEFAULTS, "name", "steps");
+    private final RunFlags flags = new RunFlags(Preset.QUICK.settings(), "name", "steps");
 
     @Override
     public Integer call() throws IOException {
@@ -66,7 +66,7 @@ final class AsyncCommand implements Callable<Integer> {
                     String name = scenario + "-" + seed;
                     Map<String, Object> given = new HashMap<>(scenario.settings());
                     given.putAll(flags.given());
-                    boolean isSync = DemoCommand.DEFAULTS.with(given).mode() == FoldMode.SYNC;
+                    boolean isSync = Preset.QUICK.settings().with(given).mode() == FoldMode.SYNC;
                     given.putAll(Map.of("name", name, "seed", seed, "steps", isSync ? steps : SITES * steps));
                     double[] result = scenario.measure(stack, RunFolder.create(folder, name), given, stop);
                     results.computeIfAbsent(scenario, first -> new ArrayList<>())

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.asyndgan.cli.DemoCommand;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -62,7 +62,8 @@ public class PipelineBenchmark {
 
     /** Returns the settings of a run that lasts longer than any measurement, and whose draft ends in the warm-up. */
     RunSettings run(FoldMode mode) {
-        RunSettings demo = DemoCommand.DEFAULTS
+        RunSettings demo = Preset.QUICK
+                .settings()
                 .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000))
                 .with(Map.of("draft.steps", 1, "draft.siteSteps", 1))
                 .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"));

@@ -2,22 +2,18 @@ package org.asyndgan.lab.experiment;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.asyndgan.cli.LabelOptions;
 import org.asyndgan.cli.MainOptions;
 import org.asyndgan.cli.RunFlags;
 import org.asyndgan.cli.WarningOption;
 import org.asyndgan.cli.plan.DataSettings;
-import org.asyndgan.cli.plan.DraftSchedule;
-import org.asyndgan.cli.plan.RunForecast;
-import org.asyndgan.cli.plan.StepTimes;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
-import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.imaging.dataset.CrossValidation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LesionSizeSplit;
@@ -25,8 +21,8 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
+import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -53,11 +49,8 @@ import picocli.CommandLine.Option;
             "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 --seeds 3 \\",
             "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
         })
-@MainOptions({"--data", "--out", "--train-on", "--seeds", "--folds", "--tuning", "--steps"})
+@MainOptions({"--data", "--out", "--train-on", "--seeds", "--folds", "--tuning", "--preset"})
 public final class ExperimentCommand implements Runnable {
-
-    private static final String AUGMENTED = "discriminator.augmented";
-    private static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000));
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;
@@ -133,24 +126,17 @@ public final class ExperimentCommand implements Runnable {
     private final LabelOptions labels = new LabelOptions();
 
     @Mixin
-    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "quorum", "deadline", "maxStaleness")
-            .showing(DEFAULTS.steps() + "; async: " + RunSettings.DEFAULT.steps(), "steps")
-            .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
-            .showing("true if each image is seen at least 40 times", AUGMENTED);
+    private final RunFlags flags = RunFlags.ofPlan(Preset.DEFAULT, "name", "quorum", "deadline", "maxStaleness");
 
     @Override
     public void run() {
-        // Overrides the run file: the GANs are comparable only if a sync step uses a gradient from every site.
-        RunSettings given = flags.settings().with("quorum", 0);
-        if (given.mode() == FoldMode.ASYNC && !flags.isGiven("steps")) {
-            given = given.with("steps", RunSettings.DEFAULT.steps());
-        }
-        List<Long> allSeeds = Experiment.seeds(given, seeds);
+        RunPlanner planner = flags.planner();
+        List<Long> allSeeds = Experiment.seeds(planner.requested(), seeds);
         LogFile.at(out.resolve("experiment.log"));
         Engine.useThreads(threads);
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + data);
-            List<ExperimentSettings> splits = settings(given, screen);
+            List<ExperimentSettings> splits = settings(planner, screen);
             ExperimentSettings settings = splits.get(0);
             List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
             ResultFolder folder = new ResultFolder(out);
@@ -159,10 +145,10 @@ public final class ExperimentCommand implements Runnable {
             folder.requireSettings(withOptions(experiment.describe(ExperimentSettings::describe)));
             ofBaselines.requireBaselineSettings(
                     withOptions(experiment.describe(ExperimentSettings::describeBaselines)));
+            folder.writeText("run.json", settings.run().toJson());
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
             splits.forEach(split -> Comparison.requireMemory(split, sets));
-            screen.note(DraftSchedule.describe(settings.run(), denoisers(settings)));
-            screen.note(forecast(settings));
+            screen.note(RunPlanner.describeStages(settings.run(), denoisers(settings)));
             ScoreTable scores = experiment.run(sets, screen);
             screen.stage("Done: " + out.resolve("report.html"));
             print(scores, experiment.traffic(), screen);
@@ -191,22 +177,14 @@ public final class ExperimentCommand implements Runnable {
         String.join("\n", parts).lines().forEach(screen::note);
     }
 
-    /** The paths of the settings that the data must not change. Experiments on pictures run at the default size. */
-    static Set<String> fixedSettings(RunFlags flags, DatasetSummary summary) {
-        Set<String> paths = new HashSet<>(flags.given().keySet());
-        if (!summary.profile().grid().hasVolumes()) {
-            paths.add("image.size");
-        }
-        return paths;
-    }
-
-    /** Derives labels, channels and discriminator augmentation from the data, unless the user set them. */
-    private List<ExperimentSettings> settings(RunSettings given, Screen screen) {
+    /** Plans one run from all sites, as {@code train} does, and returns it with the data of each fold. */
+    private List<ExperimentSettings> settings(RunPlanner planner, Screen screen) {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
-        DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
-        RunSettings run =
-                DataSettings.apply(given, fixedSettings(flags, summary), summary.profile(), epsilon.isPresent());
+        DatasetSummary summary =
+                DatasetSummary.of(files, planner.requested().image().plane());
+        // The GANs are comparable only if a sync step uses a gradient from every site.
+        RunSettings run = planner.plan(summary.profile(), epsilon.isPresent()).with("quorum", 0);
         screen.note(DataSettings.describe(run, summary.profile()));
         ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());
@@ -221,13 +199,6 @@ public final class ExperimentCommand implements Runnable {
                 Inspection.of(fold, ofFold).requireAccepted(warnings.accepted());
                 splits.add(ofSplit(run, fold, ofFold));
             }
-        }
-        if (!flags.isGiven(AUGMENTED)) {
-            ExperimentSettings first = splits.get(0);
-            long steps = run.steps() - (denoisers(first) > 0 ? run.draftSteps() : 0);
-            double timesSeen = (double) steps * first.imagesPerStep() / first.realSamples();
-            boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
-            splits.replaceAll(split -> split.with(run.with(AUGMENTED, helps)));
         }
         return splits;
     }
@@ -244,28 +215,11 @@ public final class ExperimentCommand implements Runnable {
 
     /** The number of the experiment's sites that will train a denoiser. */
     private int denoisers(ExperimentSettings settings) {
-        if (epsilon.isPresent() || !settings.run().hasDraft()) {
-            return 0;
-        }
-        return (int) settings.summary().sites().stream()
-                .filter(site -> settings.sites().contains(site.name()))
-                .filter(site -> DraftSchedule.allowsDenoiser(site.profile(), SyntheticSources.guard(settings)))
-                .count();
-    }
-
-    private String forecast(ExperimentSettings settings) {
-        RunSettings run = settings.run();
-        int sites = settings.sites().size();
-        int denoisers = denoisers(settings);
-        StepTimes times = StepTimes.measure(denoisers > 0 ? run : run.withoutDraft());
-        var all = RunForecast.Images.of(settings.summary());
-        RunForecast forecast = RunForecast.ofOneCore(
-                times,
-                sites,
-                denoisers,
-                new RunForecast.Images(settings.realSamples() / run.image().views(), all.validation(), all.test()));
-        return "Estimated time on one thread: about " + RunForecast.time(forecast.generator(run))
-                + " per generator with its data set, and " + RunForecast.time(forecast.uNet(run))
-                + " per U-Net, for each seed and fold";
+        List<SiteProfile> profiles = settings.sites().stream()
+                .map(settings.summary().profile().sites()::get)
+                .toList();
+        return epsilon.isPresent()
+                ? 0
+                : RunPlanner.denoisers(settings.run(), profiles, SyntheticSources.guard(settings));
     }
 }

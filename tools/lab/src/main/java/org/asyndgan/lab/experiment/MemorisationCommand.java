@@ -77,8 +77,7 @@ public final class MemorisationCommand implements Runnable {
         RunSettings given = flags.settings();
         var summary = DatasetSummary.of(
                 new DatasetFolder(data, List.of(site)), given.image().plane());
-        RunSettings run = DataSettings.apply(
-                given, ExperimentCommand.fixedSettings(flags, summary), summary.profile(), /* isPrivate= */ false);
+        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), /* isPrivate= */ false);
         List<DenoiserPlan> plans =
                 groups.stream().map(group -> plan(run, group)).toList();
         List<DenoiserAttacks> attacks = new ArrayList<>();

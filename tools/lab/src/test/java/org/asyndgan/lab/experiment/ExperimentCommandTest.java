@@ -42,16 +42,17 @@ class ExperimentCommandTest {
 
     @Test
     @Tag("long")
-    void hasThePublishedDefaultsAndRejectsResultsOfOtherSettingsOrFiles() throws Exception {
+    void rejectsResultsOfOtherSettingsOrFiles() throws Exception {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
 
         assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,");
-        assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"SYNC\"");
-        // 4,000 steps show each of the few images more than 40 times.
+
+        // 3,000 steps show each of the few images more than 40 times.
         assertThat(run(1, experiment()))
                 .contains(
-                        "different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
-                                + " and is now 1000, steps was 2 and is now 4000.");
+                        "discriminator.augmented was false and is now true",
+                        "segmentation.steps was 1 and is now 1000",
+                        "steps was 2 and is now 3800.");
 
         Path labels = folder.resolve("data/north/labels");
         Path swapped = Files.move(labels.resolve("0.png"), folder.resolve("swapped.png"));
@@ -100,7 +101,7 @@ class ExperimentCommandTest {
         assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,54,");
         assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"ASYNC\"");
         assertThat(run(1, experiment("--mode=async", "--folds=3")))
-                .contains("folds was 2 and is now 3", "steps was 4 and is now 10000");
+                .contains("folds was 2 and is now 3", "steps was 4 and is now 3800");
     }
 
     @Test
@@ -214,6 +215,7 @@ class ExperimentCommandTest {
                 "--image-size=16",
                 runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2}}"),
                 "--image-symmetry=dihedral",
+                "--draft-site-steps=1",
                 "--draft-width=4",
                 "--generator-width=4",
                 "--discriminator-width=4",

@@ -1,0 +1,144 @@
+package org.asyndgan.cli.plan;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
+import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.imaging.inspect.SiteProfile;
+import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.protocol.FoldMode;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleAugmentation;
+
+/**
+ * Derives a run file from the sites' profiles and a preset, as nnU-Net derives its plans from a data set's fingerprint.
+ *
+ * <p>The result does not depend on the machine or on the command that asks for it. There is no budget that the stages
+ * compete for, so a longer or wider stage never makes another one smaller.
+ *
+ * @param overrides the user's settings by path, which take precedence over both the data and the preset
+ */
+public record RunPlanner(Preset preset, Map<String, Object> overrides) {
+
+    /** The settings of a preset that are fitted to the data and the overrides. All its others are kept. */
+    private static final Set<String> FITTED = Set.of("steps", "draft.steps", "draft.size");
+
+    /**
+     * Beyond this many denoisers, the draft's training grows with their number. Each then gives 50 answers by default,
+     * and its sampling chains need 48 to pass through all noise levels once.
+     */
+    private static final int DENOISERS_PER_PRESET = 16;
+
+    /** The smallest size that the sites' default policy allows. */
+    private static final int MIN_DRAFT_SIZE = 32;
+
+    /** Returns the settings that the data cannot change, by path. */
+    public Map<String, Object> fixed() {
+        Map<String, Object> fixed = preset.read();
+        fixed.keySet().removeAll(FITTED);
+        fixed.putAll(overrides);
+        return fixed;
+    }
+
+    /**
+     * Returns what is known before the data is read, such as the run's name and plane. Its steps are not planned yet.
+     *
+     * @throws IllegalArgumentException if an override is invalid
+     */
+    public RunSettings requested() {
+        // With these two values, an override of either one alone is valid.
+        RunSettings unscheduled = preset.settings().with(Map.of("steps", RunSettings.MAX_STEPS, "draft.steps", 0));
+        RunSettings run = unscheduled.with(overrides);
+        SampleAugmentation.parse(run.segmentation().augmentation());
+        return run;
+    }
+
+    /**
+     * Returns the run for these sites.
+     *
+     * @param data measured in the {@link #requested} plane, if there is one
+     * @param isPrivate whether the sites use differential privacy
+     * @throws IllegalArgumentException if an override is invalid, or the networks do not fit the images
+     * @throws org.asyndgan.base.CodedException ADG-210 if the sites' units differ and no override chooses the channels
+     */
+    public RunSettings plan(DataProfile data, boolean isPrivate) {
+        RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, isPrivate);
+        run = withDraftSize(run);
+        run = withSteps(run, denoisers(run, data));
+        // The noise of differential privacy already prevents overfitting.
+        boolean augments = !isPrivate && DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
+        run = choose(run, "discriminator.augmented", augments);
+        run.requireNetworksFit();
+        return run;
+    }
+
+    private RunSettings withDraftSize(RunSettings run) {
+        int withinImage = run.image().size() / Denoiser.SIZE_MULTIPLE * Denoiser.SIZE_MULTIPLE;
+        return choose(
+                run, "draft.size", Math.max(MIN_DRAFT_SIZE, Math.min(run.draft().size(), withinImage)));
+    }
+
+    /** A total that the user has set includes the draft's steps, which then take at most half of it. */
+    private RunSettings withSteps(RunSettings run, int denoisers) {
+        RunSettings standard = preset.settings();
+        if (run.generator().kind() != GeneratorKind.REFINER) {
+            return choose(run, "steps", standard.steps());
+        }
+        long refinerSteps = standard.steps() - standard.draft().steps();
+        long answers = standard.draft().steps() * Math.max(denoisers, DENOISERS_PER_PRESET) / DENOISERS_PER_PRESET;
+        // The draft network trains on each answer separately, so it learns as much in either mode.
+        long draftSteps = answers / answersPerStep(run, Math.max(1, denoisers));
+        RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
+        return choose(drafted, "steps", drafted.draft().steps() + refinerSteps);
+    }
+
+    /** How often the discriminators see each real image. */
+    private static double discriminatorEpochs(RunSettings run, DataProfile data) {
+        long steps = run.steps() - (denoisers(run, data) > 0 ? run.draftSteps() : 0);
+        double seen = (double) steps * run.batchSize() * answersPerStep(run, data.trainingSites());
+        return seen / data.trainingImages() / run.image().views();
+    }
+
+    private RunSettings choose(RunSettings run, String path, Object value) {
+        return fixed().containsKey(path) ? run : run.with(path, value);
+    }
+
+    /** An async step usually folds one answer. */
+    static int answersPerStep(RunSettings run, int sites) {
+        return run.mode() == FoldMode.SYNC ? sites : 1;
+    }
+
+    /** Counts the sites that have enough patients for a denoiser; 0 in a run of the paper's generator. */
+    public static int denoisers(RunSettings run, DataProfile data) {
+        return denoisers(run, data.sites().values(), DenoiserGuard.STANDARD);
+    }
+
+    /** Counts the sites that have enough patients for this guard; 0 in a run of the paper's generator. */
+    public static int denoisers(RunSettings run, Collection<SiteProfile> sites, DenoiserGuard guard) {
+        if (run.draftSteps() == 0) {
+            return 0;
+        }
+        return (int) sites.stream()
+                .filter(site -> site.trainingCases() > 0 && site.patients() >= guard.minPatients())
+                .count();
+    }
+
+    /** Describes the stages of a run in one line. */
+    public static String describeStages(RunSettings run, int denoisers) {
+        if (run.draftSteps() == 0) {
+            return "Stages: all " + run.steps() + " steps train the paper's generator";
+        }
+        if (denoisers == 0) {
+            return "No site can have a denoiser, which needs " + DenoiserGuard.STANDARD.minPatients()
+                    + " training patients and neither differential privacy nor --withhold-denoiser, so all "
+                    + run.steps() + " steps train the paper's generator";
+        }
+        return "Stages: up to " + run.denoiserSteps() + " steps for the denoisers at " + denoisers
+                + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of width "
+                + run.draft().width() + " at " + run.draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
+                + " for the refiner";
+    }
+}

@@ -1,0 +1,202 @@
+package org.asyndgan.cli.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.imageio.ImageIO;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.SiteProfile;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunSettings.DraftSettings;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class RunPlannerTest {
+
+    private static DataProfile nuclei;
+
+    @BeforeAll
+    static void readsFourSitesOfPictures() {
+        nuclei = DatasetSummary.of(DatasetFolder.open(Path.of("../../samples/nuclei")))
+                .profile();
+    }
+
+    @Test
+    void derivesTheImageSettingsFromTheDataAndTheRestFromThePreset() {
+        assertThat(plan(Map.of()))
+                .isEqualTo(Preset.DEFAULT
+                        .settings()
+                        .with(Map.of(
+                                "image.channels",
+                                List.of("R:percentile", "G:percentile", "B:percentile"),
+                                "image.sourceSize",
+                                128,
+                                "image.size",
+                                128,
+                                "image.patch",
+                                64,
+                                "image.symmetry",
+                                "DIHEDRAL")));
+    }
+
+    @Test
+    void largeImagesGetTheSameStagesAsSmallOnes() {
+        RunSettings run = plan(Map.of("image.size", 512));
+
+        assertThat(run.draft()).isEqualTo(new DraftSettings(64, 32, 800, 1000));
+        assertThat(run.steps()).isEqualTo(3800);
+        assertThat(run.patchSize()).isEqualTo(64);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUICK", "DEFAULT", "LARGE", "PAPER"})
+    void doublingOneSettingShrinksNoOther(Preset preset) {
+        Map<String, Object> before = plan(preset, Map.of()).values();
+        List<String> counts = before.keySet().stream()
+                .filter(path -> before.get(path) instanceof Integer || before.get(path) instanceof Long)
+                .toList();
+
+        assertThat(counts).contains("steps", "draft.steps", "image.size", "segmentation.steps");
+        for (String doubled : counts) {
+            if (doubled.equals("discriminator.layers")) {
+                continue; // six layers need larger images
+            }
+            Map<String, Object> after =
+                    plan(preset, Map.of(doubled, 2 * count(before, doubled))).values();
+
+            assertThat(counts)
+                    .as("after doubling %s", doubled)
+                    .allMatch(path -> count(after, path) >= count(before, path));
+        }
+    }
+
+    @Test
+    void aLongerDraftTakesNothingFromTheRefiner() {
+        assertThat(plan(Map.of("draft.steps", 15_000)).steps()).isEqualTo(15_000 + 3000);
+    }
+
+    @Test
+    void theDraftTakesAtMostHalfOfAGivenTotalAndKeepsItsNetworks() {
+        assertThat(plan(Map.of("steps", 12)).draft()).isEqualTo(new DraftSettings(64, 32, 6, 1000));
+        assertThat(plan(Preset.LARGE, Map.of("steps", 10_000)).draft())
+                .isEqualTo(new DraftSettings(128, 64, 4000, 5000));
+    }
+
+    @Test
+    void refusesAGivenDraftThatLeavesNoneOfAGivenTotal() {
+        assertThatThrownBy(() -> plan(Map.of("steps", 12, "draft.steps", 12))).hasMessageContaining("leaves none");
+    }
+
+    @Test
+    void aSyncDraftGetsAsManyAnswersAsAnAsyncOne() {
+        RunSettings run = plan(Map.of("mode", "SYNC"));
+
+        assertThat(run.draftSteps()).isEqualTo(800 / 4);
+        assertThat(run.steps()).isEqualTo(800 / 4 + 3000);
+    }
+
+    @Test
+    void theDraftFitsIntoTheImage() {
+        assertThat(plan(Map.of("image.size", 56)).draftSize()).isEqualTo(48);
+        assertThat(plan(Preset.LARGE, Map.of("image.size", 96)).draftSize()).isEqualTo(96);
+    }
+
+    @Test
+    void aLargeFederationGetsEnoughAnswersFromEachSite() {
+        Map<String, SiteProfile> sites = new HashMap<>();
+        for (int site = 0; site < 300; site++) {
+            sites.put("site-" + site, nuclei.sites().get("tissue"));
+        }
+
+        RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of()).plan(new DataProfile(sites), false);
+
+        assertThat(run.draftSteps()).isEqualTo(300 * 50);
+        assertThat(run.steps()).isEqualTo(300 * 50 + 3000);
+    }
+
+    @Test
+    void thePapersPresetsKeepTheirSteps() {
+        assertThat(plan(Preset.PAPER_BRAIN, Map.of()).steps()).isEqualTo(226_000);
+        assertThat(plan(Preset.PAPER_NUCLEI, Map.of()).steps()).isEqualTo(6400);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPlannedRunFileIsPlannedAsItself(Preset preset) {
+        RunSettings run = plan(preset, Map.of());
+
+        assertThat(plan(RunSettings.valuesIn(run.toJson()))).isEqualTo(run);
+    }
+
+    @Test
+    void augmentsIfTheDiscriminatorsSeeEachImageFortyTimes() {
+        long steps = 800 + 40 * nuclei.trainingImages();
+
+        assertThat(augments(Map.of("steps", steps), false)).isTrue();
+        assertThat(augments(Map.of("steps", steps - 1), false)).isFalse();
+        assertThat(augments(Map.of("steps", steps, "discriminator.augmented", false), false))
+                .isFalse();
+        assertThat(augments(Map.of("steps", steps), true)).isFalse();
+    }
+
+    @Test
+    void saysBeforehandIfNoSiteCanHaveADenoiser() {
+        assertThat(RunPlanner.describeStages(plan(Map.of()), 0)).startsWith("No site can have a denoiser");
+    }
+
+    @Test
+    void warnsIfTheBodyMasksMissMostOfTheImages(@TempDir Path runs) throws IOException {
+        var local = new LocalSettings(writeStripes(runs.resolve("mercy")), List.of(), Scoring.ALL_REAL, Map.of());
+        LocalData data = LocalData.of(local, RunFolder.create(runs, "run"), Plane.NONE);
+
+        assertThat(data.warnings(RunSettings.DEFAULT.with("image.body", true), local))
+                .anyMatch(note -> note.contains("body masks of site mercy"));
+    }
+
+    /** Writes pictures of stripes that are as narrow as the strokes of letters. */
+    private static String writeStripes(Path site) throws IOException {
+        for (int i = 0; i < 5; i++) {
+            var picture = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_GRAY);
+            for (int p = i; p < 64 * 64; p += 8) {
+                picture.getRaster().setSample(p % 64, p / 64, 0, 255);
+            }
+            for (String kind : List.of("images", "labels")) {
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(i + ".png");
+                ImageIO.write(picture, "png", file.toFile());
+            }
+        }
+        return site.toString();
+    }
+
+    private static long count(Map<String, Object> values, String path) {
+        return ((Number) values.get(path)).longValue();
+    }
+
+    private static boolean augments(Map<String, Object> overrides, boolean isPrivate) {
+        return new RunPlanner(Preset.DEFAULT, overrides)
+                .plan(nuclei, isPrivate)
+                .discriminator()
+                .augmented();
+    }
+
+    private static RunSettings plan(Map<String, Object> overrides) {
+        return plan(Preset.DEFAULT, overrides);
+    }
+
+    private static RunSettings plan(Preset preset, Map<String, Object> overrides) {
+        return new RunPlanner(preset, overrides).plan(nuclei, false);
+    }
+}
