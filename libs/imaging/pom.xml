@@ -15,6 +15,5 @@
     <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-metadata</artifactId></dependency>
     <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-jpeg</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId></dependency>
-    <dependency><groupId>io.jhdf</groupId><artifactId>jhdf</artifactId></dependency>
   </dependencies>
 </project>

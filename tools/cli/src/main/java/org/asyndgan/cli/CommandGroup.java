@@ -38,7 +38,6 @@ record CommandGroup(String heading, List<Entry> entries) {
             new CommandGroup(
                     "Tools",
                     List.of(
-                            new Entry(ImportCommand.class, "convert the paper's HDF5 files"),
                             new Entry(ExportCommand.class, "write weights as safetensors"),
                             new Entry(CompletionCommand.class, "print a shell completion script"))));
 

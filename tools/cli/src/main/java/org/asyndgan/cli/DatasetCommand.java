@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.cli.report.CombinedFolder;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.PublishedSamples;
-import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RunSettings;
@@ -20,7 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code asyndgan dataset}: writes a federation's synthetic data set to files. */
@@ -29,14 +26,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
             "demo and train do this automatically, in runs/RUN/synthetic. For a federation, pass the segmentation"
-                    + " trainer's kit.",
-            "With --own, a hospital's real cases are added, converted to the form of the synthetic ones."
+                    + " trainer's kit."
         },
-        footer = {
-            "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
-            "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
-        })
-@MainOptions({"--kit", "--run", "--out", "--own", "--from"})
+        footer = "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic")
+@MainOptions({"--kit", "--run", "--out"})
 public final class DatasetCommand implements Runnable {
 
     @Spec
@@ -57,40 +50,10 @@ public final class DatasetCommand implements Runnable {
             description = "The trainer's score.json, for the data card; by default the one in state/RUN/segmenter.")
     private Path scores;
 
-    @Option(names = "--own", paramLabel = "DIR", description = "Adds the real cases of this site or folder of sites.")
-    private Path own;
-
-    @Option(
-            names = "--from",
-            paramLabel = "DIR",
-            description = "With --own, an existing synthetic data set; by default it is downloaded to OUT-synthetic.")
-    private Path from;
-
-    @Mixin
-    private final LabelOptions labels = new LabelOptions();
-
-    @Mixin
-    private final WarningOption warnings = new WarningOption();
-
     @Override
     public void run() {
         LogFile.anywhere();
         Path target = out.toAbsolutePath().normalize();
-        if (own == null) {
-            if (from != null || !labels.rules.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "--from and --label-map need --own");
-            }
-            download(target);
-            return;
-        }
-        DatasetFolder sites = DatasetFolder.open(own).with(labels.mapping());
-        SyntheticFolder synthetic = from != null
-                ? new SyntheticFolder(from)
-                : download(target.resolveSibling(target.getFileName() + "-synthetic"));
-        new CombinedFolder(synthetic).write(sites, target, warnings.accepted()).forEach(this::print);
-    }
-
-    private SyntheticFolder download(Path target) {
         SyntheticFolder folder = new SyntheticFolder(target);
         LinkSettings link = flags.link();
         RunSettings run;
@@ -110,7 +73,6 @@ public final class DatasetCommand implements Runnable {
                 print(folder.nnUNet(folder.run()));
             }
         }
-        return folder;
     }
 
     private List<UNetScore> scores(RunSettings run) {

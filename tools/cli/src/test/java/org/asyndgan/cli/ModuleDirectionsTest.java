@@ -29,7 +29,7 @@ class ModuleDirectionsTest {
 
     @ArchTest
     static final ArchRule imaging = knowsOnly(
-                    "imaging", JACKSON, "com.twelvemonkeys..", "io.jhdf..", "org.apache.commons.csv")
+                    "imaging", JACKSON, "com.twelvemonkeys..", "org.apache.commons.csv")
             .because("data sets, images and metrics need no network");
 
     @ArchTest

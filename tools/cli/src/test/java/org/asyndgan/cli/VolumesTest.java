@@ -181,19 +181,6 @@ class VolumesTest {
         assertThat(found.summary().trainImages()).isEqualTo(SIDE);
     }
 
-    @Test
-    void ownCasesWithOtherClassNamesAreNotAddedToASyntheticDataSet() throws IOException {
-        RunSettings run = RunSettings.DEFAULT.with(
-                Map.of("image.labels", List.of(0, 1), "image.classNames", List.of("background", "kidney")));
-        Path synthetic = Files.createDirectory(folder.resolve("synthetic"));
-        Files.writeString(synthetic.resolve("run.json"), run.toJson());
-        Path out = folder.resolve("combined");
-
-        assertThat(refusal("dataset", "--from=" + synthetic, "--own=" + data, "--out=" + out))
-                .contains("liver", "kidney", "ADG-220");
-        assertThat(out).doesNotExist();
-    }
-
     private String inspect() {
         return succeed("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"));
     }

@@ -222,7 +222,7 @@ record DataCard(
                 Before prediction, a real volume needs one NIfTI file per channel, in the order above, with CT in HU. \
                 nnU-Net resamples and normalises it. Other tools must slice it in this plane, resample it to this \
                 spacing, and standardise each channel without a unit per case, for real and synthetic cases alike. \
-                An oblique stack must first be placed in this plane, as `asyndgan dataset --own` does."""
+                An oblique stack must first be placed in this plane."""
                 .formatted(
                         run.image().plane(),
                         run.image().spacing(),
@@ -238,7 +238,7 @@ record DataCard(
                 finer detail. PNG files have no pixel spacing.
 
                 Before prediction, a real picture needs these channels, this normalisation to 8 bits, and the resolution \
-                of the sites' pictures. `./asyndgan dataset --from THIS_FOLDER --own DIR --out OUT` converts labelled pictures."""
+                of the sites' pictures."""
                 .formatted(run.image().size());
     }
 
