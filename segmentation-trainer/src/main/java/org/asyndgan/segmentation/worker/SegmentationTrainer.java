@@ -52,9 +52,9 @@ public final class SegmentationTrainer implements WorkerRole {
     }
 
     /**
-     * Runs until all networks are trained and scored, or the process is stopped.
+     * Runs until the U-Net is trained and scored, or the process is stopped.
      *
-     * @param report receives the result; if empty, no U-Net is trained on real cases
+     * @param report receives the result
      * @return the exit code, see {@link Worker#run}
      */
     public static int run(WorkerArguments arguments, Optional<Consumer<TrainerResult>> report) {

@@ -3,7 +3,6 @@ package org.asyndgan.segmentation.worker;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import io.micronaut.core.bind.annotation.Bindable;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -22,13 +21,9 @@ public record SegmenterProperties(
                                 + " All are test cases unless a manifest says otherwise.")
                 @Nullable
                 List<String> testFolders,
-        @Flag("In folders without a manifest, test on a fifth of the patients and train two more U-Nets on the rest,"
-                        + " without and with the synthetic data. These two networks may reveal real images.")
-                @Bindable(defaultValue = "false")
-                boolean ownCases,
         @Flag(label = "RULE", value = "Remaps label values, such as 255=1. Use SITE:255=1 for a single site.") @Nullable
                 List<String> labelMap,
-        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Nets. Default: random.")
+        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Net. Default: random.")
                 @Nullable
                 String initialWeights,
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept) {

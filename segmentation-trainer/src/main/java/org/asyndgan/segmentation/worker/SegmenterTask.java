@@ -3,7 +3,6 @@ package org.asyndgan.segmentation.worker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,21 +37,13 @@ import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 
-/**
- * Collects a run's final synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.
- *
- * <p>The first is trained on the synthetic data. If there are real training cases, a second is trained on those, and a
- * third continues the first on them. Each has its own snapshots, so completed training is not repeated after a restart.
- */
+/** Collects a run's final synthetic data set, then trains and evaluates a U-Net, one step per poll. */
 final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Masks with fewer foreground pixels may be equal by chance. */
     private static final int MIN_TELLING_PIXELS = 50;
-
-    private static final List<Kind> ORDER = List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH);
 
     private static final String REVISION = "data set revision";
 
@@ -67,13 +58,9 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final boolean publishesValidation;
     private final Instant start = Instant.now();
     private final SampleFile received;
-    private final List<UNetScore> scores = new ArrayList<>();
+    private final SegmentationTraining training;
     private List<TrainingSample> synthetic = List.of();
-    private Kind kind = ORDER.get(0);
-    private SegmentationTraining training;
-
-    /** The weights of the U-Net on the synthetic data, once it is finished. */
-    private float[] pretrained = {};
+    private Optional<UNetScore> result = Optional.empty();
 
     private SnapshotSchedule snapshots;
     private Optional<String> initialWeights;
@@ -94,7 +81,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         this.report = report;
         List<SiteFolder> sites = TestFolders.find(run, properties);
         try {
-            this.real = TestFolders.read(run, sites, properties, report.isPresent(), imageCache());
+            this.real = TestFolders.read(run, sites, properties, imageCache());
         } catch (RuntimeException e) {
             FolderTree.discard(imageCache());
             throw e;
@@ -118,7 +105,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         return state.resolve(SegmentationData.CACHE_FOLDER);
     }
 
-    /** Loads the current U-Net's initial weights, then restores its latest snapshot. */
+    /** Loads the U-Net's initial weights, then restores its latest snapshot. */
     void recover() {
         initialWeights = InitialWeights.keptIn(state, "--initial-weights", properties.initialWeights())
                 .assignTo(
@@ -129,10 +116,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 .with(REVISION, revision())
                 .with("label map", properties.labelMap())
                 .with("validation samples", real.validation().size());
-        // The folder name depends on the real cases, so changing them restarts training.
-        Path folder = kind == Kind.ASYNDGAN ? state : state.resolve(kind.prefix() + real.trainingHash());
         snapshots = new SnapshotSchedule(
-                new SnapshotFolder(folder, identity, telemetry::warn), System::nanoTime, telemetry);
+                new SnapshotFolder(state, identity, telemetry::warn), System::nanoTime, telemetry);
         training.recover(snapshots);
     }
 
@@ -198,7 +183,6 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private void step() {
         double loss = training.step();
         telemetry.stepped(
-                trainedOn(),
                 training.steps(),
                 loss,
                 publishesValidation ? training.validationDice() : OptionalDouble.empty());
@@ -208,36 +192,18 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     }
 
     private void score() {
-        UNetScore score = training.score(trainedOn(), test);
+        UNetScore score = training.score(TrainingSet.ASYNDGAN, test);
         write(score);
-        scores.add(score);
+        result = Optional.of(score);
         telemetry.scored(score);
-        if (!isDone()) {
-            kind = ORDER.get(scores.size());
-            float[] weights = training.parameters().values();
-            training.close();
-            training = new SegmentationTraining(run, real.validation());
-            recover();
-            if (kind == Kind.OWN) {
-                pretrained = weights;
-                training.learnFrom(real.training());
-            } else {
-                training.fineTune(pretrained, synthetic, real.training());
-            }
-        }
     }
 
     private void write(UNetScore score) {
         Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(training.chosenStep())));
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
-        String file = kind == Kind.ASYNDGAN
-                ? SegmentationTrainer.NETWORK_FILE
-                : trainedOn().name() + ".safetensors";
         try {
-            NetworkFile.of("segmentation", run, training.parameters(), metadata).writeTo(state.resolve(file));
-            if (kind == Kind.ASYNDGAN) {
-                score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
-            }
+            NetworkFile.of("segmentation", run, training.parameters(), metadata).writeTo(state.resolve(SegmentationTrainer.NETWORK_FILE));
+            score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
@@ -247,29 +213,22 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         }
     }
 
-    private TrainingSet trainedOn() {
-        return new TrainingSet(
-                kind, kind.isPerSite() ? List.copyOf(real.trainingBySite().keySet()) : List.of());
-    }
-
     @Override
     public boolean isDone() {
-        return scores.size() == (real.trainingBySite().isEmpty() ? 1 : ORDER.size());
+        return result.isPresent();
     }
 
     @Override
     public void finish() {
-        Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.examples());
-        bySite.replaceAll((site, samples) -> LazyList.concat(List.of(real.training(site), samples)));
         report.ifPresent(page -> page.accept(new TrainerResult(
                 state,
                 run,
                 start,
                 properties.testFolders(),
-                scores,
+                result.orElseThrow(),
                 synthetic,
                 received.first().origin(),
-                bySite)));
+                new TreeMap<>(real.examples()))));
     }
 
     @Override

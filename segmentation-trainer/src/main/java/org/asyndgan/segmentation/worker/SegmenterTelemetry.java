@@ -15,11 +15,10 @@ import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Pace;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 
-/** Defines and emits the trainer's events. Events of U-Nets trained on real cases go only to the log and /health. */
+/** Defines and emits the trainer's events. */
 final class SegmenterTelemetry implements SnapshotSchedule.Observer {
 
     private static final String STEP = "segmentationStep";
@@ -40,9 +39,6 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             .gauge("asyndgan.segmenter.step", STEP)
             .gauge("asyndgan.segmenter.loss", "loss")
             .health("segmentation step {segmentationStep} of {steps}", "training to finish");
-    private static final EventType TRAINED_ON_REAL = EventType.info("trained")
-            .every(100)
-            .health("step {segmentationStep} of {steps} of {network}", "training to finish");
     private static final EventType VALIDATED = EventType.info("validated")
             .publishedWithoutText()
             .gauge("asyndgan.segmenter.validation.dice", "validationDice");
@@ -74,7 +70,6 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
                 .event(STARTED)
                 .with("testPairs", testCases)
                 .with("validationPairs", real.validation().size())
-                .local("ownCases", real.training().size())
                 .emit();
     }
 
@@ -90,11 +85,7 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         at(TRAINING, fromStep).step(run.steps()).with("samples", samples).emit();
     }
 
-    void stepped(TrainingSet trainedOn, long step, double loss, OptionalDouble validationDice) {
-        if (!trainedOn.equals(TrainingSet.ASYNDGAN)) {
-            at(TRAINED_ON_REAL, step).local("network", trainedOn.name()).emit();
-            return;
-        }
+    void stepped(long step, double loss, OptionalDouble validationDice) {
         pace.tick();
         at(TRAINED, step)
                 .data(new Trained(step, loss, pace.perSecond()))
@@ -110,9 +101,8 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     void scored(UNetScore scored) {
         SegmentationScore all = scored.score();
         Map<String, SegmentationScore> classes = all.classes().size() > 1 ? all.classes() : Map.of();
-        log(scored.name(), ALL, all);
-        classes.forEach((name, score) -> log(scored.name(), name, score));
-        if (scored.trainedOn().equals(TrainingSet.ASYNDGAN)) {
+        log(ALL, all);
+        classes.forEach((name, score) -> log(name, score));
             measure(ALL, ALL, all);
             scored.sites().forEach((site, score) -> measure(site, ALL, score));
             classes.forEach((name, score) -> measure(ALL, name, score));
@@ -120,11 +110,10 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             scores.addAll(publishable("", scored.sites()));
             scores.addAll(publishable("class ", classes));
             telemetry.event(SCORED).data(new Scored(scores)).emit();
-        }
     }
 
-    private void log(String network, String className, SegmentationScore score) {
-        Telemetry.Event line = telemetry.event(SCORE_LINE).local("network", network);
+    private void log(String className, SegmentationScore score) {
+        Telemetry.Event line = telemetry.event(SCORE_LINE);
         line.local("class", className).local("patients", score.patients());
         measures(score).forEach(line::local);
         line.emit();

@@ -26,21 +26,13 @@ final class TestFolders {
     private TestFolders() {}
 
     /**
-     * Reads all images into a cache in this folder.
+     * Reads the validation and test images into a cache in this folder.
      *
-     * @param withTraining whether to load training cases too
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid, or a site has no test case
-     * @throws SettingsException if two sites have the same name, or --own-cases is set without training cases
      */
     static SegmentationData read(
-            RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, boolean withTraining, Path cache) {
-        List<String> toTrainOn =
-                withTraining ? sites.stream().map(SiteFolder::name).toList() : List.of();
-        SegmentationData data = SegmentationData.cached(run, sites, toTrainOn, cache);
-        if (properties.ownCases() && data.training().isEmpty()) {
-            throw SettingsException.refused("--own-cases requires training cases, but the test folders contain"
-                    + " none; mark some cases as \"train\" in the manifest, or omit the flag");
-        }
+            RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, Path cache) {
+        SegmentationData data = SegmentationData.cached(run, sites, List.of(), cache);
         sites.forEach(site -> AnnotationSurvey.requireDeclared(
                 site, run.classTable(), run.image().plane(), properties.accepted()));
         return data;
@@ -49,9 +41,8 @@ final class TestFolders {
     /** Lists the sites of all test folders. */
     static List<SiteFolder> find(RunSettings run, SegmenterProperties properties) {
         Map<String, SiteFolder> sites = new TreeMap<>();
-        HeldOut heldOut = properties.ownCases() ? HeldOut.FIFTH : HeldOut.ALL;
         for (String folder : properties.testFolders()) {
-            for (SiteFolder site : DatasetFolder.open(Path.of(folder), heldOut).sites()) {
+            for (SiteFolder site : DatasetFolder.open(Path.of(folder), HeldOut.ALL).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping()).numberedAs(run.classTable())) != null) {
                     throw SettingsException.refused("--test contains a duplicate site " + site.name() + " in " + folder

@@ -10,21 +10,20 @@ import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 
 /**
- * The input for a report, available once all U-Nets have been evaluated.
+ * The input for a report, available once the U-Net has been evaluated.
  *
- * @param state folder that contains the trained networks
+ * @param state folder that contains the trained network
  * @param start time at which the trainer started
- * @param scores one per U-Net, starting with the one trained on synthetic data only
  * @param synthetic the synthetic data set
  * @param origin its provenance
- * @param real the training and test samples in the test folders, by site
+ * @param real the test samples in the test folders, by site
  */
 public record TrainerResult(
         Path state,
         RunSettings run,
         Instant start,
         List<String> testFolders,
-        List<UNetScore> scores,
+        UNetScore score,
         List<TrainingSample> synthetic,
         SampleOrigin origin,
         Map<String, List<TrainingSample>> real) {}

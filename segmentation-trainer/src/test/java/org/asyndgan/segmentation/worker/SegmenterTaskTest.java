@@ -82,7 +82,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void trainsOnceTheDataSetIsCompleteAndScoresAllCases() throws IOException {
-        try (SegmenterTask task = open("state", false)) {
+        try (SegmenterTask task = open("state")) {
             SyntheticSample last = topic.removeLast();
             assertThat(IntStream.range(0, 4).map(turn -> task.pollOnce())).containsExactly(1, 1, 0, 0);
 
@@ -91,7 +91,7 @@ class SegmenterTaskTest implements SampleInbox {
         }
 
         UNetScore score = UNetScore.read(folder.resolve("state/score.json"));
-        assertThat(result.scores()).containsExactly(score);
+        assertThat(result.score()).isEqualTo(score);
         assertThat(score.samples()).isEqualTo(SAMPLES);
         assertThat(score.score().patients()).isEqualTo(5);
         assertThat(((Scored) events.get(events.size() - 1).data()).scores())
@@ -110,7 +110,7 @@ class SegmenterTaskTest implements SampleInbox {
     @Test
     void keepsTheRealImagesInAPrivateCacheUntilItIsClosed() throws IOException {
         Path cache = folder.resolve("state/image-cache");
-        try (SegmenterTask task = open("state", true)) {
+        try (SegmenterTask task = open("state")) {
             finish(task);
 
             assertThat(Files.getPosixFilePermissions(cache.resolve("mercy")))
@@ -129,7 +129,7 @@ class SegmenterTaskTest implements SampleInbox {
                         .mapToObj(i -> "\n" + i + ".png,validation")
                         .collect(Collectors.joining("", "file,split\n0.png,test", "")));
 
-        runToEnd("state", false);
+        runToEnd("state");
 
         assertThat(events.stream().anyMatch(event -> event.data() instanceof Validated))
                 .isEqualTo(patients == 5);
@@ -138,21 +138,21 @@ class SegmenterTaskTest implements SampleInbox {
     @Test
     void trainsOnlyOnTheFinalRevision() {
         isRunFinished = false;
-        try (SegmenterTask task = open("state", false)) {
+        try (SegmenterTask task = open("state")) {
             IntStream.range(0, SAMPLES + 2).forEach(poll -> task.pollOnce());
             topic.addAll(List.of(sample(0, 1, 1), sample(0, 2, 2), sample(1, 2, 2)));
             isRunFinished = true;
             finish(task);
         }
 
-        assertThat(result.scores().get(0).samples()).isEqualTo(2);
+        assertThat(result.score().samples()).isEqualTo(2);
     }
 
     @Test
     void refusesSnapshotsOfAnotherRevision() {
-        runToEnd("state", false);
+        runToEnd("state");
 
-        try (SegmenterTask task = open("state", false)) {
+        try (SegmenterTask task = open("state")) {
             topic.addFirst(sample(0, 1, 1));
 
             assertThatThrownBy(() -> finish(task)).hasMessageContainingAll("revision was 0 and is now 1", "ADG-306");
@@ -160,12 +160,11 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void comparesWithOwnCasesAndPublishesNothingOfThoseNetworks() {
-        runToEnd("state", true);
+    void publishesNoScoreOfASinglePatient() throws IOException {
+ Files.writeString(folder.resolve("data/mercy/manifest.csv"), "file,split\n0.png,test\n1.png,train\n2.png,train\n3.png,train\n4.png,train\n");
 
-        assertThat(result.scores())
-                .extracting(score -> score.name() + " " + score.samples())
-                .containsExactly("asyndgan 3", "real-mercy 4", "asyndgan+real-mercy 7");
+ runToEnd("state");
+
         assertThat(eventNames()).containsExactly("started", "training", "trained", "scored");
         assertThat(((Scored) events.get(3).data()).scores())
                 .as("the scores of the only test patient")
@@ -173,34 +172,31 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void writesTheSameNetworksAfterAKillOrAStopAtAnyPoll() {
-        int allTurns = runToEnd("quiet", true);
+    void writesTheSameNetworkAfterAKillOrAStopAtAnyPoll() {
+        int allTurns = runToEnd("quiet");
 
         for (int turns = 0; turns < allTurns; turns++) {
-            try (SegmenterTask task = open("state" + turns, true)) {
+            try (SegmenterTask task = open("state" + turns)) {
                 IntStream.range(0, turns).forEach(turn -> task.pollOnce());
                 if (turns % 2 == 0) {
                     task.stop();
                 }
             }
-            runToEnd("state" + turns, true);
+            runToEnd("state" + turns);
 
-            for (String network : List.of("network", "real-mercy", "asyndgan+real-mercy")) {
-                assertThat(folder.resolve("state" + turns + "/" + network + ".safetensors"))
-                        .hasSameBinaryContentAs(folder.resolve("quiet/" + network + ".safetensors"));
-            }
+            assertThat(folder.resolve("state" + turns + "/network.safetensors")).hasSameBinaryContentAs(folder.resolve("quiet/network.safetensors"));
         }
     }
 
     @Test
     void resumesWithAnotherNumberOfThreads() {
-        try (SegmenterTask task = open("state", false)) {
+        try (SegmenterTask task = open("state")) {
             IntStream.range(0, SAMPLES + 1).forEach(poll -> task.pollOnce());
         }
         int threads = Threads.count();
         Engine.useThreads(threads + 1);
         try {
-            runToEnd("state", false);
+            runToEnd("state");
         } finally {
             Engine.useThreads(threads);
         }
@@ -209,27 +205,24 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     @Test
-    void repeatsOnlyTrainingsWhoseCasesHaveChanged() throws IOException {
+    void doesNotRepeatAFinishedTraining() {
         // One poll per sample, step and score.
-        assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3 * STEPS + 3);
-        assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3);
-
-        writeSite("mercy", 6);
-        assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 2 * STEPS + 3);
+        assertThat(runToEnd("state")).isEqualTo(SAMPLES + STEPS + 1);
+        assertThat(runToEnd("state")).isEqualTo(SAMPLES + 1);
     }
 
     @Test
     void continuesWhenASnapshotCannotBeWritten() throws IOException {
         Files.createDirectories(folder.resolve("state/snapshot-000000000001.safetensors.new/in-the-way"));
 
-        runToEnd("state", false);
+        runToEnd("state");
 
         assertThat(eventNames()).containsSubsequence("snapshotFailed", "scored");
     }
 
     @Test
     void warnsIfTheMaskOfATestCaseIsInTheSyntheticData() throws IOException {
-        runToEnd("clean", false);
+        runToEnd("clean");
         assertThat(healthReport()).doesNotContain("mask of a test case");
 
         // The mask of the last sample.
@@ -241,53 +234,37 @@ class SegmenterTaskTest implements SampleInbox {
                     "png",
                     folder.resolve("data/mercy/" + kind + "/seen.png").toFile());
         }
-        runToEnd("leaked", false);
+        runToEnd("leaked");
 
         assertThat(healthReport()).contains("1 synthetic samples have the mask of a test case");
         assertThat(eventNames()).doesNotContain("testMasksInSyntheticData");
     }
 
     @Test
-    void keepsTrainingCasesOnlyIfAsked() {
-        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null, null);
+    void readsNoTrainingCases() {
+        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
-
-        SegmentationData asked = TestFolders.read(
-                run, TestFolders.find(run, properties), properties, true, folder.resolve("cache-true"));
         SegmentationData scoredOn = TestFolders.read(
-                run, TestFolders.find(run, properties), properties, false, folder.resolve("cache-false"));
+                run, TestFolders.find(run, properties), properties, folder.resolve("cache"));
 
-        assertThat(asked.training()).hasSize(40);
         assertThat(scoredOn.training()).isEmpty();
         assertThat(scoredOn.examples().get("tissue"))
-                .isEqualTo(asked.examples().get("tissue"))
                 .hasSize(10);
     }
 
     @Test
     void refusesTwoSitesOfOneName() {
         String data = folder.resolve("data").toString();
-        var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null, null);
+        var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, null);
 
         assertThatThrownBy(() -> TestFolders.read(
-                        RUN, TestFolders.find(RUN, properties), properties, true, folder.resolve("cache-true")))
+                        RUN, TestFolders.find(RUN, properties), properties, folder.resolve("cache")))
                 .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
     }
 
     @Test
-    void refusesOwnCasesThatAreMissing() throws IOException {
-        Path site = writeSite("north", 1);
-        Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
-        var properties = new SegmenterProperties(List.of(site.toString()), true, null, null, null);
-
-        assertThatThrownBy(() -> TestFolders.read(
-                        RUN, TestFolders.find(RUN, properties), properties, true, folder.resolve("cache-true")))
-                .hasMessageContainingAll("--own-cases", "manifest", "ADG-503");
-    }
-
-    @Test
     void refusesAMissingFolderBeforeThereIsARun() {
-        var properties = new SegmenterProperties(List.of("nowhere"), false, null, null, null);
+        var properties = new SegmenterProperties(List.of("nowhere"), null, null, null);
 
         assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
                 .hasMessageContainingAll("--test", "nowhere", "ADG-503");
@@ -297,8 +274,8 @@ class SegmenterTaskTest implements SampleInbox {
         return Mono.from(health.getResult()).block().getDetails().toString();
     }
 
-    private int runToEnd(String state, boolean ownCases) {
-        try (SegmenterTask task = open(state, ownCases)) {
+    private int runToEnd(String state) {
+        try (SegmenterTask task = open(state)) {
             return finish(task);
         }
     }
@@ -313,12 +290,12 @@ class SegmenterTaskTest implements SampleInbox {
         return turns;
     }
 
-    private SegmenterTask open(String state, boolean ownCases) {
+    private SegmenterTask open(String state) {
         topic.clear();
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(List.of(folder.resolve("data").toString()), ownCases, null, null, null),
+                new SegmenterProperties(List.of(folder.resolve("data").toString()), null, null, null),
                 folder.resolve(state),
                 this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
             "  ./asyndgan segment --predict new-images --weights runs/demo --out masks"
         })
-@MainOptions({"--kit", "--run", "--test", "--own-cases", "--predict", "--weights", "--out"})
+@MainOptions({"--kit", "--run", "--test", "--predict", "--weights", "--out"})
 public final class SegmentCommand implements Callable<Integer> {
 
     @Spec

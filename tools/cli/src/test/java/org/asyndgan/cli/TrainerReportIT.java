@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
@@ -19,13 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class TrainerReportIT {
 
-    private static final List<String> TRAINING_SETS = List.of("asyndgan", "real-mercy", "asyndgan+real-mercy");
-
     @TempDir
     Path folder;
 
     @Test
-    void comparesSyntheticWithOwnImagesAlsoAfterARestart() throws IOException {
+    void reportsTheScoreAlsoAfterARestart() throws IOException {
         TinyTraining tiny = TinyTraining.in(folder);
         tiny.train("first", "--mode=sync", "--no-baselines", "--no-live");
         Path exported = folder.resolve("generator.safetensors");
@@ -38,14 +35,12 @@ class TrainerReportIT {
             segment(stack);
 
             JsonNode scores = scores(state);
-            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactlyElementsOf(TRAINING_SETS);
-            // One of the six cases is held out.
-            assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(1);
-            assertThat(scores.get(1).get("samples").asInt()).isEqualTo(5);
+            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("asyndgan");
+            assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(6);
             assertThat(Files.readString(state.resolve("report.html")))
-                    .contains("site mercy, both", "too few test patients", ">synthetic<")
+                    .contains(">synthetic<")
                     .doesNotContain("What each site contributed", "{{");
-            assertThat(state.resolve("asyndgan+real-mercy.safetensors")).exists();
+            assertThat(state.resolve("network.safetensors")).exists();
             Files.delete(state.resolve("report.html"));
 
             segment(stack);
@@ -63,7 +58,6 @@ class TrainerReportIT {
                 "--registry=" + stack.registry().url(),
                 "--http-port=0",
                 "--test=" + folder.resolve("data/mercy"),
-                "--own-cases",
                 "--state=" + folder.resolve("state"));
     }
 

@@ -156,7 +156,7 @@ class WrongInputTest {
 
     @Test
     void aSettingForOnlyOneOfTheComparedNetworks() {
-        assertReported(train(data, "--set=asyndgan.segmenter.own-cases=true"), 1, "own-cases", "--no-baselines");
+        assertReported(train(data, "--set=asyndgan.segmenter.label-map=255=1"), 1, "label-map", "--no-baselines");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.asyndgan.cli.run;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.cli.plan.RunFolder;
@@ -22,7 +23,7 @@ public final class TrainerReport {
         RunFolder folder = new RunFolder(result.state());
         Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
         RunReport report = RunReport.of(
-                        result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws)
+                        result.run(), Map.of("data", result.testFolders()), result.start(), List.of(result.score()), flaws)
                 .withAlarms(result.origin().alarms());
         report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()), "");
         LOG.info("{}", report.verdict());
