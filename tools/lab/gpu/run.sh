@@ -51,7 +51,7 @@ pack() {
   mkdir -p "$folder/lib/engine" "$folder/samples"
   cp -r "$home/libs/nn/target/test-classes" "$folder/tests"
   cp -r "$home"/samples/nuclei/*/ "$folder/samples/"
-  cp -r "$home/local-stack/target/registry" "$folder/registry"
+  cp -r "$home/tools/local-stack/target/registry" "$folder/registry"
   cp "$home/asyndgan" "$here/run.sh" "$here/check.py" "$folder/"
   for jar in "$home"/tools/lab/target/lab-*.jar \
     $(tr ':' ' ' <"$home/tools/lab/target/class-path$build"); do
@@ -59,7 +59,7 @@ pack() {
       */nd4j-native-*-linux-* | */nd4j-native-*-macosx-*) ;; # ND4J's natives are not loaded
       */cuda-*-linux-*) ;; # CUDA's Java bindings are not used
       */pytorch-*-linux-* | */openblas-*-linux-* | */javacpp-*-linux-*) natives+=("$jar") ;;
-      */nn-* | */base-* | */bench-* | */jmh-* | */jopt-simple-* | */commons-math3-* | */jackson-* | */nd4j-* | */javacpp-* | */openblas-* | */pytorch-* | */cuda-* | */slf4j-*)
+      */nn-* | */base-* | */lab-* | */imaging-* | */protocol-* | */jmh-* | */jopt-simple-* | */commons-math3-* | */jackson-* | */nd4j-* | */javacpp-* | */openblas-* | */pytorch-* | */cuda-* | */slf4j-*)
         place "$jar" engine/
         ;;
       *) place "$jar" '' ;;

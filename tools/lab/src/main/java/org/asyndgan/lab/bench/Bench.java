@@ -14,13 +14,7 @@ import picocli.CommandLine.Spec;
         name = "asyndgan bench",
         synopsisSubcommandLabel = "COMMAND",
         description = {"Runs the benchmarks and the soak test.", ""},
-        subcommands = {
-            AsyncCommand.class,
-            EvaluateBenchmark.class,
-            HostCommand.class,
-            JoinCommand.class,
-            SoakCommand.class
-        })
+        subcommands = {AsyncCommand.class, SoakCommand.class})
 public final class Bench implements Runnable {
 
     private static final String JMH = "JMH options, such as -p to set a parameter or -lp to list the parameters.";
@@ -45,7 +39,7 @@ public final class Bench implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             description =
-                    "Times one training step of each default network, on AsynDGAN's engine and on libtorch with autograd.",
+                    "Times one training step of each default network, on the engine that --engine selects.",
             footer = "  ./asyndgan bench compute -p setting=A,DEFAULT -p network=UNET")
     void compute(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
             throws IOException {

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Training steps on AsynDGAN's engine, using the same calls as the workers. */
+/** Training steps on the selected engine, using the same calls as the workers. */
 @State(Scope.Benchmark)
 public class EngineSteps {
 

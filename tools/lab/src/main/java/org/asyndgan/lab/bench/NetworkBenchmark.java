@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * One training step of each network, on AsynDGAN's engine and on libtorch with autograd.
+ * One training step of each network, on the selected engine.
  *
  * <p>{@link NetworkKind#GENERATOR}: forward, backward from a given image gradient, Adam. {@link
  * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic samples, Adam, then forward and the image
@@ -48,11 +48,6 @@ public class NetworkBenchmark {
 
     @Benchmark
     public void engine(EngineSteps steps) {
-        steps.step();
-    }
-
-    @Benchmark
-    public void libtorch(LibtorchSteps steps) {
         steps.step();
     }
 }
