@@ -28,9 +28,7 @@ public record ScoreTable(List<UNetScore> scores) {
             new ScoreColumn("pooled Dice", 3, SegmentationScore::pooledDice),
             new ScoreColumn("sensitivity", 3, SegmentationScore::sensitivity),
             new ScoreColumn("specificity", 3, SegmentationScore::specificity),
-            new ScoreColumn("HD95", 1, SegmentationScore::hd95),
-            new ScoreColumn("object Dice", 3, SegmentationScore::objectDice),
-            new ScoreColumn("AJI", 3, SegmentationScore::aggregatedJaccard));
+            new ScoreColumn("HD95", 1, SegmentationScore::hd95));
 
     private static final Map<String, String> TERMS = Map.of(
             "Dice",
@@ -39,11 +37,7 @@ public record ScoreTable(List<UNetScore> scores) {
             "sensitivity", "The fraction of a class’s pixels that the U-Net finds.",
             "specificity", "The fraction of all other pixels that it rightly leaves out.",
             "HD95",
-                    "The distance between predicted and true outline, without the worst 5 % (Hausdorff distance). It is in mm for volumes and in pixels for pictures; lower is better.",
-            "object Dice",
-                    "Dice for each connected object, such as a nucleus, so that merged and split objects lower it.",
-            "AJI",
-                    "The aggregated Jaccard index: the overlap of matching objects, divided by their union plus all false objects. 1 is perfect.");
+                    "The distance between predicted and true outline, without the worst 5 % (Hausdorff distance). It is in mm for volumes and in pixels for pictures; lower is better.");
 
     /** Returns the Dice of each class and region. */
     public TextTable byClass() {

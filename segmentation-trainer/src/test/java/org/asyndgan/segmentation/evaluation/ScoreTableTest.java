@@ -27,8 +27,8 @@ class ScoreTableTest {
         // √((0.1² + 0.1²) / (2 - 1)) = 0.1414
         assertThat(table.table().rows().get(3)).startsWith("asyndgan", "2", "40", "0.700 ± 0.141", "0.400 ± 0.000");
         assertThat(table.table().rows().get(0))
-                .containsExactly("real-all", "1", "40", "0.900", "0.400", "0.100", "0.200", "3.0", "0.500", "0.600");
-        assertThat(table.csv()).contains("samples,Dice,Dice sd,", "AJI sd,Dice of ", "\nasyndgan,2,40,0.7000,0.1414,");
+                .containsExactly("real-all", "1", "40", "0.900", "0.400", "0.100", "0.200", "3.0");
+        assertThat(table.csv()).contains("samples,Dice,Dice sd,", "HD95 sd,Dice of ", "\nasyndgan,2,40,0.7000,0.1414,");
     }
 
     @Test
@@ -80,6 +80,6 @@ class ScoreTableTest {
     }
 
     private static SegmentationScore measures(int images, double dice, Map<String, SegmentationScore> classes) {
-        return new SegmentationScore(images, dice, 0.1, 0.2, 3, 0.4, 0.5, 0.6, classes);
+        return new SegmentationScore(images, dice, 0.1, 0.2, 3, 0.4, classes);
     }
 }

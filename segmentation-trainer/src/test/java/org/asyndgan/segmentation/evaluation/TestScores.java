@@ -8,7 +8,6 @@ import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 
 /** Patients with chosen Dice scores. */
@@ -29,7 +28,7 @@ public final class TestScores {
     }
 
     static PatientScore.Result result(ConfusionMatrix pixels) {
-        return new PatientScore.Result(pixels, 6.25, new ObjectMetrics(0.8, 0.7));
+        return new PatientScore.Result(pixels, 6.25);
     }
 
     static TrainingSet own(String... sites) {

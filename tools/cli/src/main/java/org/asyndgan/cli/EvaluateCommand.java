@@ -112,8 +112,7 @@ public final class EvaluateCommand implements Runnable {
                             settings.run(),
                             Map.of("data", data.toString(), "synthetic", identity),
                             start,
-                            scores,
-                            Optional.empty())
+                            scores)
                     .withAlarms(alarms(settings.run().segmentation().steps()));
             RunFolder folder = new RunFolder(out);
             report.writeTo(folder, pictures + Html.note(SPLIT), "");

@@ -83,7 +83,7 @@ class DatasetCommandIT {
     }
 
     private static SegmentationScore score() {
-        return new SegmentationScore(24, 0.75, 0.8, 0.9, 2, 0.75, 0.7, 0.6, Map.of());
+        return new SegmentationScore(24, 0.75, 0.8, 0.9, 2, 0.75, Map.of());
     }
 
     private static List<SyntheticSample> samples(int count) {

@@ -1,7 +1,6 @@
 /**
  * Metrics of synthetic images.
  *
- * <p>{@code KernelDistance} and {@code Variety} compare synthetic with real images by {@code RandomFeatures}.
- * {@code GridPattern} detects checkerboard artefacts.
+ * <p>{@code KernelDistance} compares synthetic with real images by {@code RandomFeatures}.
  */
 package org.asyndgan.imaging.metric;

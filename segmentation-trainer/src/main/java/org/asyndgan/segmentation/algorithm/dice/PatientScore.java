@@ -41,8 +41,6 @@ public record PatientScore(Map<String, Result> targets, int classes) {
                 SegmentationScore.mean(byPatient, one -> one.pixels.specificity()),
                 all.hd95,
                 all.dice(),
-                all.objects.objectDice(),
-                all.objects.aggregatedJaccard(),
                 Map.of());
     }
 
@@ -64,7 +62,7 @@ public record PatientScore(Map<String, Result> targets, int classes) {
     }
 
     /** The result for one class or region. */
-    public record Result(ConfusionMatrix pixels, double hd95, ObjectMetrics objects) {
+    public record Result(ConfusionMatrix pixels, double hd95) {
 
         /** The Dice score; NaN if the target is neither annotated nor predicted. */
         public double dice() {
@@ -75,17 +73,14 @@ public record PatientScore(Map<String, Result> targets, int classes) {
             return !Double.isNaN(pixels.sensitivity());
         }
 
-        /** Pools the pixels and averages the other metrics. */
+        /** Pools the pixels and averages the distances. */
         static Result of(List<Result> parts) {
             return new Result(
                     parts.stream()
                             .map(Result::pixels)
                             .reduce(ConfusionMatrix::plus)
                             .orElseThrow(),
-                    SegmentationScore.mean(parts, Result::hd95),
-                    new ObjectMetrics(
-                            SegmentationScore.mean(parts, one -> one.objects.objectDice()),
-                            SegmentationScore.mean(parts, one -> one.objects.aggregatedJaccard())));
+                    SegmentationScore.mean(parts, Result::hd95));
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
  * Segmentation metrics on a test set, for one class or averaged over classes.
  *
  * <p>Per class, each metric is a mean over patients. A patient's cases are pooled for Dice, sensitivity and specificity,
- * and averaged for the other metrics. As in nnU-Net, Dice is undefined for a patient if the class is absent from both
+ * and averaged for HD95. As in nnU-Net, Dice is undefined for a patient if the class is absent from both
  * ground truth and prediction, and 0 if it is only predicted. Regions, and classes that no patient has, are excluded
  * from the average over classes.
  *
@@ -22,8 +22,6 @@ import java.util.function.ToDoubleFunction;
  * @param hd95 95th percentile Hausdorff distance in millimetres, or in pixels for pictures; a case counts with its
  *     diagonal if only one mask contains the class
  * @param pooledDice the Dice score over the pooled pixels of all patients
- * @param objectDice see {@link ObjectMetrics}; NaN for volumes
- * @param aggregatedJaccard see {@link ObjectMetrics}; NaN for volumes
  * @param classes the score of each foreground class and then each region, by name; empty in a per-class score
  */
 public record SegmentationScore(
@@ -33,8 +31,6 @@ public record SegmentationScore(
         double specificity,
         double hd95,
         double pooledDice,
-        double objectDice,
-        double aggregatedJaccard,
         Map<String, SegmentationScore> classes) {
 
     public SegmentationScore {
@@ -52,8 +48,6 @@ public record SegmentationScore(
                 mean(shown, SegmentationScore::specificity),
                 mean(shown, SegmentationScore::hd95),
                 mean(shown, SegmentationScore::pooledDice),
-                mean(shown, SegmentationScore::objectDice),
-                mean(shown, SegmentationScore::aggregatedJaccard),
                 classes);
     }
 

@@ -16,8 +16,7 @@ import org.asyndgan.segmentation.algorithm.dice.PatientScore.Result;
  */
 public final class SegmentationScorer {
 
-    private static final ObjectMetrics NO_OBJECTS = new ObjectMetrics(Double.NaN, Double.NaN);
-    private static final Result NOT_ANNOTATED = new Result(new ConfusionMatrix(0, 0, 0, 0), Double.NaN, NO_OBJECTS);
+    private static final Result NOT_ANNOTATED = new Result(new ConfusionMatrix(0, 0, 0, 0), Double.NaN);
 
     private final Map<String, Set<Integer>> targets;
     private final int classes;
@@ -68,10 +67,9 @@ public final class SegmentationScorer {
             }
             boolean[] actual = mask(truth, indices, unlabelled);
             boolean[] found = mask(prediction, indices, unlabelled);
-            ObjectMetrics objects = slices == 1 ? ObjectMetrics.of(actual, found, height, width) : NO_OBJECTS;
             double hd95 = unknown > 0 ? Double.NaN : SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
             results.put(
-                    name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95, objects));
+                    name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95));
         });
         patients.computeIfAbsent(patient, key -> new ArrayList<>()).add(results);
     }

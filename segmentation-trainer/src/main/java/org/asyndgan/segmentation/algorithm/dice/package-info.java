@@ -1,5 +1,5 @@
 /**
- * Computes Dice and the other scores of a segmentation: surface distances and object-level metrics. Lengths are in
+ * Computes Dice and the other scores of a segmentation, such as surface distances. Lengths are in
  * pixels unless a spacing is given.
  *
  * <p>{@code SegmentationScorer} collects predictions, and {@code PatientScore} holds the result for one patient.

@@ -133,11 +133,10 @@ class SegmentationScorerTest {
         scorer.add("a", Masks.labels(2, "1..."), Masks.labels(2, "..1."), 1, UNIT);
         scorer.add("b", Masks.labels(2, "1..."), Masks.labels(2, "1..."), 1, UNIT);
 
-        // Patient a: TP 3, FP 1, FN 1, so Dice 3/4; distances 0 and 2; object Dice 1 and 0. Patient b is exact.
+        // Patient a: TP 3, FP 1, FN 1, so Dice 3/4; distances 0 and 2. Patient b is exact.
         assertThat(score().patients()).isEqualTo(2);
         assertThat(score().dice()).isEqualTo(0.875);
         assertThat(score().hd95()).isEqualTo(0.5);
-        assertThat(score().objectDice()).isEqualTo(0.75);
     }
 
     @Test
@@ -162,7 +161,6 @@ class SegmentationScorerTest {
         assertThat(score().classes().get("class 1").hd95()).isCloseTo(13, within(1e-9));
         assertThat(score().classes().get("class 2").hd95())
                 .isCloseTo(Math.sqrt(24 * 24 + 4.5 * 4.5 + 6 * 6), within(1e-9));
-        assertThat(score().objectDice()).isNaN();
     }
 
     private static SegmentationScorer scorer() {

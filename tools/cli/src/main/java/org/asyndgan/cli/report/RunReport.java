@@ -29,7 +29,6 @@ import org.asyndgan.segmentation.evaluation.Utility;
  * @param scores the scores of all U-Nets, starting with the one trained on synthetic images
  * @param wallSeconds time from the start of the command to the last score
  * @param provenance start time, machine, versions and settings, by name
- * @param flaws image artefacts; empty if there are too few images to measure them
  * @param training the GAN summary; empty in the report of a segmentation trainer
  * @param alarms what the user must read before using the data set, most serious first
  */
@@ -41,7 +40,6 @@ public record RunReport(
         List<UNetScore> scores,
         double wallSeconds,
         Map<String, Object> provenance,
-        Optional<ImageArtifacts> flaws,
         Optional<GanSummary> training,
         List<String> alarms) {
 
@@ -57,8 +55,7 @@ public record RunReport(
             RunSettings run,
             Map<String, Object> extra,
             Instant start,
-            List<UNetScore> scores,
-            Optional<ImageArtifacts> flaws) {
+            List<UNetScore> scores) {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         Map<String, Object> provenance = new LinkedHashMap<>();
@@ -77,20 +74,19 @@ public record RunReport(
                 scores,
                 seconds,
                 provenance,
-                flaws,
                 Optional.empty(),
-                flaws.map(ImageArtifacts::alarms).orElse(List.of()));
+                List.of());
     }
 
     public RunReport with(List<SiteTraffic> traffic, GanSummary gan) {
-        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan), alarms)
+        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, Optional.of(gan), alarms)
                 .withAlarms(gan.warnings());
     }
 
     /** Returns a report in which these alarms precede the others. */
     public RunReport withAlarms(List<String> first) {
         List<String> all = Stream.concat(first.stream(), alarms.stream()).toList();
-        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, flaws, training, all);
+        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, training, all);
     }
 
     @JsonProperty

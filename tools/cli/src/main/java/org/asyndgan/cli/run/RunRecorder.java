@@ -13,14 +13,11 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.progress.TrainingWatch;
-import org.asyndgan.cli.report.ImageArtifacts;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.RunReport.GanSummary;
 import org.asyndgan.cli.report.RunReport.SiteTraffic;
-import org.asyndgan.cli.report.VolumeComparison;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.kafka.codec.Topics;
@@ -137,26 +134,11 @@ final class RunRecorder {
                 curves(part -> OptionalDouble.of(part.adversarialLoss())),
                 curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(
-                        run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
+                        run, folder.local().values(), start, scores)
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
                 .withAlarms(samples.first().origin().alarms());
-        report.writeTo(folder, real.picturesBeside(synthetic, run) + volumes(samples, sites), previewPictures());
+        report.writeTo(folder, real.picturesBeside(synthetic, run), previewPictures());
         return report;
-    }
-
-    private String volumes(SampleFile samples, List<SiteDataset> sites) {
-        if (samples.volumes().isEmpty()) {
-            return "";
-        }
-        var comparison = new VolumeComparison(
-                run,
-                samples.volumes(),
-                sites.stream()
-                        .flatMap(site ->
-                                site.caseSamples(Split.TRAIN, run.image().sliceSpacing()).stream())
-                        .toList());
-        notes.accept(comparison.describe());
-        return comparison.html();
     }
 
     private Map<String, Map<Long, Double>> curves(Function<SiteStep, OptionalDouble> loss) {

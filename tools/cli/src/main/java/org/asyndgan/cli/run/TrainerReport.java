@@ -2,9 +2,7 @@ package org.asyndgan.cli.run;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.report.ImageArtifacts;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.segmentation.worker.TrainerResult;
 import org.slf4j.Logger;
@@ -21,9 +19,8 @@ public final class TrainerReport {
     public static void write(TrainerResult result) {
         RealReferences real = RealReferences.of(result.real(), result.run());
         RunFolder folder = new RunFolder(result.state());
-        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
         RunReport report = RunReport.of(
-                        result.run(), Map.of("data", result.testFolders()), result.start(), List.of(result.score()), flaws)
+                        result.run(), Map.of("data", result.testFolders()), result.start(), List.of(result.score()))
                 .withAlarms(result.origin().alarms());
         report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()), "");
         LOG.info("{}", report.verdict());

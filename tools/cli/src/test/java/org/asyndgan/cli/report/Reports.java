@@ -10,7 +10,6 @@ import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
 
@@ -33,13 +32,13 @@ final class Reports {
         return Arrays.stream(dice)
                 .mapToLong(one -> Math.round(1000 * one))
                 .mapToObj(hits -> new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000))
-                .map(pixels -> new PatientScore.Result(pixels, 6.25, new ObjectMetrics(0.8, 0.7)))
+                .map(pixels -> new PatientScore.Result(pixels, 6.25))
                 .map(result -> new PatientScore(Map.of("255", result), 1))
                 .toList();
     }
 
     static SegmentationScore score(double dice, Map<String, SegmentationScore> classes) {
-        return new SegmentationScore(24, dice, 0.861, 0.978, 6.25, 0.83, 0.8, 0.7, classes);
+        return new SegmentationScore(24, dice, 0.861, 0.978, 6.25, 0.83, classes);
     }
 
     static RunReport of(UNetScore... scores) {
@@ -65,7 +64,6 @@ final class Reports {
                         List.of(scores),
                         321.4,
                         Map.of("mode", "async <default>"),
-                        Optional.of(new ImageArtifacts(0.04, 0.02, 0.9)),
                         Optional.empty(),
                         List.of())
                 .with(List.of(site), gan);

@@ -111,8 +111,6 @@ class RunReportTest {
                 .contains(
                         "<p>previews</p>",
                         "<dt>pooled Dice</dt>",
-                        "<dt>object Dice</dt>",
-                        "<dt>AJI</dt>",
                         "<dt>differential privacy</dt>");
     }
 
@@ -124,7 +122,7 @@ class RunReportTest {
     @Test
     void showsEachClassIfThereAreSeveral() throws IOException {
         SegmentationScore none = new SegmentationScore(
-                0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Map.of());
+                0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Map.of());
         UNetScore uNet = new UNetScore(
                 TrainingSet.ASYNDGAN,
                 96,

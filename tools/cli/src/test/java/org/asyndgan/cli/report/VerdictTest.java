@@ -40,20 +40,4 @@ class VerdictTest {
         assertThat(Reports.of(List.of("Warning: one.", "Warning: two."), OURS).verdict())
                 .startsWith("Warning: one. Warning: two. A U-Net");
     }
-
-    @Test
-    void reportsGridArtefacts() {
-        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).alarms())
-                .singleElement()
-                .asString()
-                .contains("31.0 %", "2.0 %", "generator.kind");
-    }
-
-    @Test
-    void reportsThatTheImagesAreNearlyAllTheSame() {
-        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).alarms())
-                .singleElement()
-                .asString()
-                .contains("0.10 times", "learningRate");
-    }
 }

@@ -14,7 +14,6 @@ import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.ObjectMetrics;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +67,7 @@ class RunOutcomeTest {
         for (String site : SITES) {
             long hits = Math.round(1000 * diceAtSite.applyAsDouble(site));
             var pixels = new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000);
-            var result = new PatientScore.Result(pixels, 1, new ObjectMetrics(1, 1));
+            var result = new PatientScore.Result(pixels, 1);
             patients.put(site, Collections.nCopies(5, new PatientScore(Map.of("255", result), 1)));
         }
         return UNetScore.of(trainedOn, 96, patients);

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.ContactSheet;
-import org.asyndgan.cli.report.VolumeComparison;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
@@ -123,7 +122,8 @@ final class SyntheticSources {
             ExperimentObserver observer) {
         List<TrainingSample> samples = LazyList.concat(cases);
         if (cases.size() < samples.size()) {
-            observer.note(source.name() + ": " + new VolumeComparison(run, cases, realVolumes()).describe());
+            double ratio = SliceDifference.of(cases) / SliceDifference.of(realVolumes());
+ observer.note(source.name() + ": neighbouring slices differ " + TextTable.decimal(ratio, 2) + " times as much as real ones.");
         }
         StoredCase[] stored = samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
         List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
