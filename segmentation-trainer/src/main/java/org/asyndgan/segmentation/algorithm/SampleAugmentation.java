@@ -223,7 +223,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         }
         Warp warp = new Warp(height, width, radians, scale, down, right);
         if (displaces) {
-            warp.displace(magnitude(Kind.ELASTIC) * Math.min(height, width), random);
+            warp.displace(/* knots= */ 4, magnitude(Kind.ELASTIC) * Math.min(height, width), random);
         }
         sample.warp(warp.rows(), warp.columns());
     }

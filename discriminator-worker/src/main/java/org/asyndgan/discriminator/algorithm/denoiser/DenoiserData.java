@@ -10,12 +10,24 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Warp;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.RunSettings;
 
 /** The real samples that a denoiser trains on, at the draft's size, and what one pass over them measures. Immutable. */
 final class DenoiserData {
+
+    private static final double MAX_RADIANS = 0.15;
+    private static final double MAX_LOG_SCALE = 0.12;
+
+    /** As a fraction of the side, like {@link #DEFORMATION}. */
+    private static final double MAX_SHIFT = 0.05;
+
+    /** The standard deviation of the displacement at each of {@link #KNOTS}² evenly spaced points. */
+    private static final double DEFORMATION = 0.0125;
+
+    private static final int KNOTS = 6;
 
     static final int BATCH_SIZE = 8;
 
@@ -69,7 +81,19 @@ final class DenoiserData {
 
     private TrainingSample augmented(TrainingSample sample, SplittableRandom random) {
         Dihedral symmetry = run.image().symmetry().sample(random);
-        return BicubicWarp.sample(run.draftSize(), random).of(sample.transformed(symmetry::of, symmetry::of));
+        return warped(sample.transformed(symmetry::of, symmetry::of), random);
+    }
+
+    /** Applies a random rotation, scaling, shift and smooth deformation to a square sample. */
+    static TrainingSample warped(TrainingSample sample, SplittableRandom random) {
+        int side = sample.labels().width();
+        double radians = random.nextDouble(-MAX_RADIANS, MAX_RADIANS);
+        double scale = StrictMath.exp(random.nextDouble(-MAX_LOG_SCALE, MAX_LOG_SCALE));
+        double down = side * random.nextDouble(-MAX_SHIFT, MAX_SHIFT);
+        double right = side * random.nextDouble(-MAX_SHIFT, MAX_SHIFT);
+        var warp = new Warp(side, side, radians, scale, down, right);
+        warp.displace(KNOTS, side * DEFORMATION, random);
+        return sample.transformed(warp::bicubic, warp::majority);
     }
 
     float[] classWeights() {

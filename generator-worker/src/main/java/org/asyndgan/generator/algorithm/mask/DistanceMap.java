@@ -2,6 +2,7 @@ package org.asyndgan.generator.algorithm.mask;
 
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.DistanceTransform;
 import org.asyndgan.imaging.mask.Extent;
 
 /**
@@ -55,15 +56,15 @@ final class DistanceMap {
             max[axis] = Math.min(mask.length(axis), extent.min(axis) + extent.length(axis) + margin);
         }
         Lattice grid = Lattice.over(min, max, spacing, maxCells);
-        float[] toInside = new float[grid.cells];
-        float[] toOutside = new float[grid.cells];
+        double[] toInside = new double[grid.cells];
+        double[] toOutside = new double[grid.cells];
         // A shape that fills the grid has no outline to measure from.
-        float limit =
-                (float) Statistics.square(Math.max(max[1] - min[1], max[2] - min[2]) * spacing[1] / 2 + spacing[0]);
+        double limit = Statistics.square(Math.max(max[1] - min[1], max[2] - min[2]) * spacing[1] / 2 + spacing[0]);
         grid.forEach((cell, z, y, x) -> (isInside.test(mask.at(z, y, x)) ? toOutside : toInside)[cell] = limit);
         for (int axis = 0; axis < 3; axis++) {
-            transform(toInside, grid, axis, grid.step(axis) * spacing[axis]);
-            transform(toOutside, grid, axis, grid.step(axis) * spacing[axis]);
+            double step = grid.step(axis) * spacing[axis];
+            DistanceTransform.alongAxis(toInside, grid.stride(axis), grid.size(axis), step);
+            DistanceTransform.alongAxis(toOutside, grid.stride(axis), grid.size(axis), step);
         }
         double half = Math.min(grid.step(0) * spacing[0], grid.step(2) * spacing[2]) / 2;
         float[] values = new float[grid.cells];
@@ -72,29 +73,6 @@ final class DistanceMap {
                     (float) (toInside[cell] > 0 ? Math.sqrt(toInside[cell]) - half : half - Math.sqrt(toOutside[cell]));
         }
         return new DistanceMap(grid, values, spacing);
-    }
-
-    /** One axis of the squared Euclidean distance transform: d(i) = min over j of f(j) + (step · (i - j))². */
-    private static void transform(float[] squares, Lattice grid, int axis, double step) {
-        int stride = grid.stride(axis);
-        float[] line = new float[grid.size(axis)];
-        float unit = (float) (step * step);
-        for (int number = 0; number < grid.cells / line.length; number++) {
-            int first = number / stride * stride * line.length + number % stride;
-            for (int i = 0; i < line.length; i++) {
-                line[i] = squares[first + i * stride];
-            }
-            for (int i = 0; i < line.length; i++) {
-                float best = line[i];
-                for (int gap = 1; gap < line.length && unit * gap * gap < best; gap++) {
-                    float before = i >= gap ? line[i - gap] : FAR;
-                    float after = i + gap < line.length ? line[i + gap] : FAR;
-                    float square = (before < after ? before : after) + unit * gap * gap;
-                    best = square < best ? square : best;
-                }
-                squares[first + i * stride] = best;
-            }
-        }
     }
 
     /** Returns a copy without the steps of the voxel grid. */

@@ -7,12 +7,14 @@ import org.asyndgan.base.FloatTensor;
  * An affine and elastic warp, applied identically to an image and its labels.
  *
  * <p>Output pixel p samples c + R(p − c − t) / s + d(p), with centre c, rotation R, scale s and shift t. The
- * displacement d is Gaussian on a 4 × 4 grid, interpolated cubically (Ronneberger et al. 2015). Images are sampled
- * bilinearly and labels by nearest neighbour, with reflection padding.
+ * displacement d is Gaussian on a coarse grid, interpolated cubically (Ronneberger et al. 2015). Images and labels are
+ * reflected at the border. {@code of} samples them bilinearly and by nearest neighbour; {@link #bicubic} and
+ * {@link #majority} are slower, but keep fine texture and smooth outlines.
  */
 public final class Warp {
 
-    private static final int GRID = 4;
+    /** The parameter of Keys' cubic convolution kernel, as in PyTorch's {@code grid_sample}. */
+    private static final float CUBIC = -0.75f;
 
     private final int height;
     private final int width;
@@ -30,8 +32,8 @@ public final class Warp {
     /** Creates an affine warp: a counter-clockwise rotation, a scaling (above 1 enlarges) and a shift in pixels. */
     public Warp(int height, int width, double radians, double scale, double down, double right) {
         this(height, width, new double[height * width], new double[height * width]);
-        double cosine = Math.cos(radians) / scale;
-        double sine = Math.sin(radians) / scale;
+        double cosine = StrictMath.cos(radians) / scale;
+        double sine = StrictMath.sin(radians) / scale;
         double middleRow = (height - 1) / 2.0;
         double middleColumn = (width - 1) / 2.0;
         for (int p = 0; p < rows.length; p++) {
@@ -56,47 +58,45 @@ public final class Warp {
     /**
      * Adds an elastic displacement.
      *
+     * @param knots number of grid points per side, at least 2
      * @param deviation standard deviation of each grid coordinate, in pixels
      */
-    public void displace(double deviation, SplittableRandom random) {
-        displace(rows, grid(deviation, random));
-        displace(columns, grid(deviation, random));
+    public void displace(int knots, double deviation, SplittableRandom random) {
+        displace(rows, grid(knots, deviation, random));
+        displace(columns, grid(knots, deviation, random));
     }
 
-    private static double[] grid(double deviation, SplittableRandom random) {
-        double[] grid = new double[GRID * GRID];
-        for (int i = 0; i < grid.length; i++) {
-            grid[i] = deviation * random.nextGaussian();
+    /** Samples the displacements of the grid points, [column][row]. */
+    private static double[][] grid(int knots, double deviation, SplittableRandom random) {
+        double[][] grid = new double[knots][knots];
+        for (int i = 0; i < knots * knots; i++) {
+            grid[i % knots][i / knots] = deviation * random.nextGaussian();
         }
         return grid;
     }
 
-    private void displace(double[] coordinates, double[] grid) {
-        double[] line = new double[GRID];
+    private void displace(double[] coordinates, double[][] grid) {
+        double[] line = new double[grid.length];
         for (int y = 0; y < height; y++) {
-            double down = place(y, height);
-            for (int column = 0; column < GRID; column++) {
-                line[column] = cubic(grid, column, GRID, down);
+            for (int column = 0; column < line.length; column++) {
+                line[column] = spline(grid[column], y, height);
             }
             for (int x = 0; x < width; x++) {
-                coordinates[y * width + x] += cubic(line, 0, 1, place(x, width));
+                coordinates[y * width + x] += spline(line, x, width);
             }
         }
     }
 
-    /** A pixel's grid coordinate, 0 to GRID − 1. */
-    private static double place(int position, int length) {
-        return length == 1 ? 0 : (double) position * (GRID - 1) / (length - 1);
-    }
-
-    /** Evaluates a Catmull-Rom spline through GRID values, with the end values repeated. */
-    private static double cubic(double[] values, int from, int stride, double at) {
-        int cell = Math.min(GRID - 2, (int) at);
+    /** Evaluates a Catmull-Rom spline through values that span {@code length} pixels, with the end values repeated. */
+    private static double spline(double[] values, int pixel, int length) {
+        int last = values.length - 1;
+        double at = length == 1 ? 0 : (double) pixel * last / (length - 1);
+        int cell = Math.min(last - 1, (int) at);
         double t = at - cell;
-        double before = values[from + Math.max(0, cell - 1) * stride];
-        double left = values[from + cell * stride];
-        double right = values[from + (cell + 1) * stride];
-        double after = values[from + Math.min(GRID - 1, cell + 2) * stride];
+        double before = values[Math.max(0, cell - 1)];
+        double left = values[cell];
+        double right = values[cell + 1];
+        double after = values[Math.min(last, cell + 2)];
         return left
                 + t
                         * ((right - before) / 2
@@ -144,6 +144,79 @@ public final class Warp {
             warped[p] = (byte) labels.at(row * width + column);
         }
         return LabelMap.adopt(height, width, labels.classes(), warped);
+    }
+
+    /** Warps [C, H, W] with bicubic interpolation, and clips the result to [−1, 1]. */
+    public FloatTensor bicubic(FloatTensor image) {
+        int plane = height * width;
+        float[] source = image.toArray();
+        float[] warped = new float[source.length];
+        float[] across = new float[4];
+        float[] down = new float[4];
+        for (int p = 0; p < plane; p++) {
+            int left = cubicWeights((float) columns[p], across);
+            int top = cubicWeights((float) rows[p], down);
+            int x0 = mirrored(left, width);
+            int x1 = mirrored(left + 1, width);
+            int x2 = mirrored(left + 2, width);
+            int x3 = mirrored(left + 3, width);
+            for (int first = 0; first < source.length; first += plane) {
+                float sum = 0;
+                for (int i = 0; i < 4; i++) {
+                    int row = first + mirrored(top + i, height) * width;
+                    sum += down[i]
+                            * (across[0] * source[row + x0]
+                                    + across[1] * source[row + x1]
+                                    + across[2] * source[row + x2]
+                                    + across[3] * source[row + x3]);
+                }
+                warped[first + p] = Math.max(-1, Math.min(1, sum));
+            }
+        }
+        return FloatTensor.adopt(warped, image.shape());
+    }
+
+    /** Computes the weights of the four pixels around a coordinate, and returns the index of the first. */
+    private static int cubicWeights(float coordinate, float[] weights) {
+        int before = (int) Math.floor(coordinate);
+        float t = coordinate - before;
+        float u = 1 - t;
+        weights[0] = CUBIC * t * u * u;
+        weights[1] = ((CUBIC + 2) * t - (CUBIC + 3)) * t * t + 1;
+        weights[2] = ((CUBIC + 2) * u - (CUBIC + 3)) * u * u + 1;
+        weights[3] = CUBIC * u * t * t;
+        return before - 1;
+    }
+
+    /** Warps labels; each pixel takes the class with the largest bilinear weight. */
+    public LabelMap majority(LabelMap labels) {
+        return LabelMap.generate(height, width, labels.classes(), p -> classAt(labels, (float) columns[p], (float) rows[p]));
+    }
+
+    private int classAt(LabelMap labels, float column, float row) {
+        int left = (int) Math.floor(column);
+        int top = (int) Math.floor(row);
+        int upper = mirrored(top, height) * width;
+        int lower = mirrored(top + 1, height) * width;
+        int a = labels.at(upper + mirrored(left, width));
+        int b = labels.at(upper + mirrored(left + 1, width));
+        int c = labels.at(lower + mirrored(left, width));
+        int d = labels.at(lower + mirrored(left + 1, width));
+        if (a == b && a == c && a == d) {
+            return a;
+        }
+        float x = column - left;
+        float y = row - top;
+        float[] weights = new float[labels.classes()];
+        weights[a] += (1 - x) * (1 - y);
+        weights[b] += x * (1 - y);
+        weights[c] += (1 - x) * y;
+        weights[d] += x * y;
+        int winner = 0;
+        for (int k = 1; k < weights.length; k++) {
+            winner = weights[k] > weights[winner] ? k : winner;
+        }
+        return winner;
     }
 
     /** Reflects a position into 0 … length − 1 without repeating the border pixel. */

@@ -40,6 +40,26 @@ class WarpTest {
     }
 
     @Test
+    void interpolatesBicubicallyAndReflectsAtTheBorder() {
+        FloatTensor image = FloatTensor.generate(p -> p == 5 ? 0.5 : 0, 1, 3, 4);
+
+        FloatTensor warped = new Warp(3, 4, 0, 1, 0, 0.5).bicubic(image);
+
+        // Halfway between pixels the weights are -3/32, 19/32, 19/32, -3/32, and column -1 is column 1.
+        assertThat(warped.reshape(3, 4).row(1).toArray()).containsExactly(16 / 64f, 16 / 64f, 19 / 64f, -3 / 64f);
+    }
+
+    @Test
+    void threeNeighboursOutweighTheNearestLabel() {
+        LabelMap corner = LabelMap.of(2, 2, 2, new byte[] {1, 0, 0, 0});
+        Warp shift = new Warp(2, 2, 0, 1, -0.4, -0.4);
+
+        // The nearest pixel has the weight 0.6 · 0.6.
+        assertThat(shift.of(corner).at(0)).isEqualTo(1);
+        assertThat(shift.majority(corner).at(0)).isZero();
+    }
+
+    @Test
     void rotatesCounterClockwiseAboutTheCentre() {
         Warp quarter = new Warp(3, 3, Math.PI / 2, 1, 0, 0);
 
@@ -62,7 +82,7 @@ class WarpTest {
         int measured = 0;
         for (int seed = 0; seed < 60; seed++) {
             Warp elastic = new Warp(side, side, 0, 1, 0, 0);
-            elastic.displace(0.5, new SplittableRandom(seed));
+            elastic.displace(4, 0.5, new SplittableRandom(seed));
             FloatTensor moved = elastic.of(ramp(side));
             for (int i = 10 * side; i < 21 * side; i++) {
                 int column = i % side;

@@ -3,6 +3,7 @@ package org.asyndgan.segmentation.algorithm.dice;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.DistanceTransform;
 
 /**
  * The 95th percentile Hausdorff distance of two masks, in two or three dimensions.

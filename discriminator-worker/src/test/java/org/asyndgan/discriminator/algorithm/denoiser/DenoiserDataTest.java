@@ -9,19 +9,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
-class BicubicWarpTest {
-
-    @Test
-    void interpolatesBicubicallyAndReflectsAtTheBorder() {
-        float[] columns = FloatTensor.generate(p -> p % 4 - 0.5, 16).toArray();
-        float[] rows = FloatTensor.generate(p -> Math.floorDiv(p, 4), 16).toArray();
-        FloatTensor image = FloatTensor.generate(p -> p == 4 ? 0.5 : 0, 1, 4, 4);
-
-        FloatTensor warped = new BicubicWarp(4, columns, rows).of(image);
-
-        // Halfway between pixels the weights are -3/32, 19/32, 19/32, -3/32, and column -1 is column 0.
-        assertThat(warped.reshape(4, 4).row(1).toArray()).containsExactly(38 / 64f, 16 / 64f, -3 / 64f, 0);
-    }
+class DenoiserDataTest {
 
     @Test
     void movesTheImageAndItsLabelsTogether() {
@@ -32,7 +20,7 @@ class BicubicWarpTest {
         double overlap = 0;
 
         for (int i = 0; i < 20; i++) {
-            TrainingSample warped = BicubicWarp.sample(64, random).of(sample);
+            TrainingSample warped = DenoiserData.warped(sample, random);
             LabelMap bright = LabelMap.generate(64, 64, 2, p -> warped.image().at(p) > 0 ? 1 : 0);
             assertThat(warped.labels().dice(bright)).isGreaterThan(0.98);
             overlap += warped.labels().dice(labels) / 20;

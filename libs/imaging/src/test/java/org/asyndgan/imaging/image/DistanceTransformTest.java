@@ -1,8 +1,9 @@
-package org.asyndgan.segmentation.algorithm.dice;
+package org.asyndgan.imaging.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,18 @@ class DistanceTransformTest {
                     .as("seed %d", seed)
                     .isEqualTo(bruteForce(marked, width));
         }
+    }
+
+    @Test
+    void transformsAVolumeWithUnequalSpacings() {
+        double[] squares = {0, 99, 99, 99, 99, 99, 99, 99};
+
+        DistanceTransform.alongAxis(squares, 4, 2, 4);
+        DistanceTransform.alongAxis(squares, 2, 2, 2);
+        DistanceTransform.alongAxis(squares, 1, 2, 1);
+
+        // 16 z² + 4 y² + x²
+        assertThat(squares).containsExactly(0, 1, 4, 5, 16, 17, 20, 21);
     }
 
     private static double[] bruteForce(boolean[] marked, int width) {

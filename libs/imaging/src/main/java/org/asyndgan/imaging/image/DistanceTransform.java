@@ -1,4 +1,4 @@
-package org.asyndgan.segmentation.algorithm.dice;
+package org.asyndgan.imaging.image;
 
 import java.util.Arrays;
 
@@ -9,7 +9,7 @@ import java.util.Arrays;
  * one-dimensional lower envelopes of parabolas (Felzenszwalb and Huttenlocher, Theory of Computing 8,
  * 2012), in time linear in the number of pixels.
  */
-final class DistanceTransform {
+public final class DistanceTransform {
 
     /** Represents "no marked pixel". It exceeds any squared distance, but is small enough for exact addition. */
     private static final double FAR = 1e15;
@@ -21,21 +21,34 @@ final class DistanceTransform {
      *
      * @param marked the marked pixels; at least one must be true
      */
-    static double[] squared(boolean[] marked, int height, int width, double rowSpacing, double columnSpacing) {
+    public static double[] squared(boolean[] marked, int height, int width, double rowSpacing, double columnSpacing) {
         double[] distance = new double[marked.length];
         for (int p = 0; p < marked.length; p++) {
             distance[p] = marked[p] ? 0 : FAR;
         }
-        for (int x = 0; x < width; x++) {
-            transform(distance, x, width, height, rowSpacing);
-        }
-        for (int y = 0; y < height; y++) {
-            transform(distance, y * width, 1, width, columnSpacing);
-        }
+        alongAxis(distance, width, height, rowSpacing);
+        alongAxis(distance, 1, width, columnSpacing);
         return distance;
     }
 
-    /** The one-dimensional transform: d(q) = min over p of spacing² (q - p)² + f(p). */
+    /**
+     * Transforms one axis of a row-major array in place: d(q) = min over p of spacing² (q - p)² + f(p).
+     *
+     * @param squares finite squared distances, with any number of axes
+     * @param stride the difference between the indices of neighbours on this axis
+     * @param length the size of this axis
+     */
+    public static void alongAxis(double[] squares, int stride, int length, double spacing) {
+        if (length == 1) {
+            return;
+        }
+        for (int block = 0; block < squares.length; block += stride * length) {
+            for (int start = block; start < block + stride; start++) {
+                transform(squares, start, stride, length, spacing);
+            }
+        }
+    }
+
     private static void transform(double[] values, int start, int stride, int length, double spacing) {
         double weight = spacing * spacing;
         double[] line = new double[length];
