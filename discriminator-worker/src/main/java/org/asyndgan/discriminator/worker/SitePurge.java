@@ -12,6 +12,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
@@ -45,7 +46,7 @@ public final class SitePurge {
     public static void run(AuditLog log, String by, Consumer<String> out) {
         var purge = new SitePurge(log, out);
         try {
-            PurgeLock lock = PurgeLock.forPurge(log).orElseThrow(purge::inUse);
+            LockFile lock = LockFile.tryExclusive(lockPath(log)).orElseThrow(purge::inUse);
             try (lock) {
                 purge.removeAll();
             }
@@ -58,6 +59,11 @@ public final class SitePurge {
         }
         log.append(AuditEntry.of(AuditEvent.PURGED, by, ""));
         purge.describeRest();
+    }
+
+    /** The file whose lock keeps a purge and the site's workers apart. */
+    static Path lockPath(AuditLog log) {
+        return log.sibling(".lock");
     }
 
     private CodedException inUse() {

@@ -18,6 +18,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
@@ -99,7 +100,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SiteRuns runs;
     private final CaseCache cache;
     private final ApprovedFiles files;
-    private final Optional<PurgeLock> lock;
+    private final Optional<LockFile> lock;
     private final boolean servesOneRun;
 
     /** The result of the latest review. */
@@ -152,9 +153,9 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     }
 
     /** The worker also runs on a file system without locks, where a purge refuses to. */
-    private Optional<PurgeLock> lockState() {
+    private Optional<LockFile> lockState() {
         try {
-            return Optional.of(PurgeLock.forWorker(decisions.log()));
+            return Optional.of(LockFile.shared(SitePurge.lockPath(decisions.log())));
         } catch (IOException e) {
             LOG.warn("Cannot lock folder={} because={}", state, FileErrors.reason(e));
             return Optional.empty();
@@ -163,7 +164,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     @PreDestroy
     void unlockState() {
-        lock.ifPresent(PurgeLock::close);
+        lock.ifPresent(LockFile::close);
     }
 
     /** Skips a start that repeats the latest entry, because the centre can force any number of restarts. */

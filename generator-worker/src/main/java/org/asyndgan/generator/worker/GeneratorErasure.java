@@ -131,7 +131,7 @@ public final class GeneratorErasure {
             lines.accept("Run " + run.name() + ":");
             if (Files.isDirectory(state)) {
                 resources
-                        .add(new StateLock(state))
+                        .add(new StateHandover(state))
                         .takeOver(() -> note("Waiting for the generator to save its state."));
             }
             // The mark comes first, because a generator can only restore the changed snapshots if it knows why.

@@ -214,7 +214,7 @@ public final class GeneratorWorker implements WorkerRole {
 
         private final RunContext context;
         private final RunSettings run;
-        private final StateLock lock;
+        private final StateHandover lock;
         private final GeneratorTelemetry telemetry;
         private GeneratorLink topics;
         private GeneratorLoop loop;
@@ -225,7 +225,7 @@ public final class GeneratorWorker implements WorkerRole {
         OpenRun(RunContext context) {
             this.context = context;
             this.run = context.run();
-            this.lock = context.own(new StateLock(context.state()));
+            this.lock = context.own(new StateHandover(context.state()));
             lock.use(context::checkStop);
             LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(link, run));
             this.telemetry = new GeneratorTelemetry(run, context.telemetry(), previews::send, this::checkInterruption);

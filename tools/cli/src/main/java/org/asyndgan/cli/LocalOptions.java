@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.cli.plan.ComputeThreads;
 import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.plan.LocalData;
@@ -12,7 +13,6 @@ import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunDisk;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.RunLock;
 import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.plan.Scoring;
@@ -92,7 +92,7 @@ final class LocalOptions {
         var planner = new RunPlanner(preset.orElse(isDemo ? Preset.QUICK : Preset.DEFAULT), overrides);
         RunSettings requested = planner.requested();
         LocalSettings local = local(data, noBaselines ? Scoring.SYNTHETIC_ONLY : scoring);
-        RunLock lock = RunLock.acquire(runs, requested.name());
+        LockFile lock = RunFolder.lock(runs, requested.name());
         try (lock;
                 Screen screen = Screen.open()) {
             RunFolder folder =

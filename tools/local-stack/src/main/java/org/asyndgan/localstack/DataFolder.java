@@ -1,16 +1,15 @@
 package org.asyndgan.localstack;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.LockFile;
 
 /**
  * The data folder of a broker or registry, with an exclusive lock.
@@ -27,7 +26,7 @@ final class DataFolder {
 
     private final Path path;
     private final String owner;
-    private FileChannel lockFile;
+    private LockFile lockFile;
 
     /** Creates the handle; {@code owner} is "broker" or "registry" and appears in error messages. */
     DataFolder(Path path, String owner) {
@@ -63,13 +62,11 @@ final class DataFolder {
         }
         try {
             Files.createDirectories(path);
-            var file =
-                    FileChannel.open(path.resolve("in-use.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (tryLock(file)) {
-                lockFile = file;
-                return;
-            }
-            file.close();
+            Optional<LockFile> lock = LockFile.tryExclusive(path.resolve("in-use.lock"));
+ if (lock.isPresent()) {
+ lockFile = lock.get();
+ return;
+ }
         } catch (IOException e) {
             LOCKED.remove(path);
             throw new CodedException(
@@ -81,14 +78,6 @@ final class DataFolder {
         }
         LOCKED.remove(path);
         throw inUse();
-    }
-
-    private static boolean tryLock(FileChannel file) throws IOException {
-        try {
-            return file.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
-        }
     }
 
     private CodedException inUse() {
@@ -103,13 +92,8 @@ final class DataFolder {
         if (lockFile == null) {
             return;
         }
-        try {
-            lockFile.close();
-        } catch (IOException e) {
-            // The operating system releases the lock anyway.
-        } finally {
-            lockFile = null;
-            LOCKED.remove(path);
-        }
+        lockFile.close();
+ lockFile = null;
+ LOCKED.remove(path);
     }
 }

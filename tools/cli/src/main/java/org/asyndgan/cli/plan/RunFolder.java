@@ -2,11 +2,9 @@ package org.asyndgan.cli.plan;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +14,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
@@ -52,8 +51,27 @@ public record RunFolder(Path path) {
             MARKER);
 
     /**
+     * Takes the exclusive right to create, replace or resume a run's folder.
+     *
+     * @throws CodedException ADG-702 if another command holds it, ADG-703 if the folder is unusable
+     */
+    public static LockFile lock(Path runs, String name) {
+        RunFolder folder = at(runs, name);
+        try {
+            Files.createDirectories(runs);
+            return LockFile.tryExclusive(runs.resolve("." + name + ".lock"))
+                    .orElseThrow(() -> new CodedException(
+                            ErrorCode.RUN_EXISTS,
+                            "Run " + name + " in " + runs + " is in use by another command. Wait for it, stop it, or"
+                                    + " choose another name with --run."));
+        } catch (IOException e) {
+            throw folder.notWritable(e);
+        }
+    }
+
+    /**
      * Creates the folder of a new run, replacing a run that failed before its first step. A run that is still starting
-     * looks the same, so hold its {@link RunLock} if other commands may use the name.
+     * looks the same, so hold its {@link #lock} if other commands may use the name.
      *
      * @throws CodedException ADG-702 if the run already exists
      */
@@ -301,8 +319,8 @@ public record RunFolder(Path path) {
         if (!Files.exists(lock)) {
             return false;
         }
-        try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
-            return !RunLock.tryLock(file);
-        }
+        Optional<LockFile> probe = LockFile.tryExclusive(lock);
+        probe.ifPresent(LockFile::close);
+        return probe.isEmpty();
     }
 }

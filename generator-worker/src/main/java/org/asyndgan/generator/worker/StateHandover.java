@@ -1,13 +1,7 @@
 package org.asyndgan.generator.worker;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.LockFile;
 
 /**
  * Lets an erasure take a run's state folder over from its generators, on two bytes of a file beside that folder.
@@ -23,21 +18,21 @@ import org.asyndgan.base.FileErrors;
  * <p>Generators share a lock on {@link #USE} while they have the run open. An erasure locks {@link #REQUEST}, at which
  * they close the run and wait, and then {@link #USE}. Locks end with their process. Not thread-safe.
  */
-final class StateLock implements AutoCloseable {
+final class StateHandover implements AutoCloseable {
 
     private static final long REQUEST = 0;
     private static final long USE = 1;
     private static final Duration PERIOD = Duration.ofMillis(200);
 
     private final Path path;
-    private final FileChannel file;
+    private final LockFile file;
     private long checkedAt = System.nanoTime();
 
     /** Opens the lock of an existing state folder, without taking it. I/O errors are thrown as ADG-511. */
-    StateLock(Path state) {
+    StateHandover(Path state) {
         this.path = state.resolveSibling(state.getFileName() + ".lock");
         try {
-            this.file = FileChannel.open(path, CREATE, READ, WRITE);
+            this.file = new LockFile(path);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -64,7 +59,7 @@ final class StateLock implements AutoCloseable {
 
     private boolean isRequestedNow() {
         // Java refuses overlapping locks within a process, even shared ones.
-        synchronized (StateLock.class) {
+        synchronized (StateHandover.class) {
             Optional<FileLock> probe = tryLock(REQUEST, true);
             try {
                 if (probe.isPresent()) {
@@ -100,9 +95,7 @@ final class StateLock implements AutoCloseable {
 
     private Optional<FileLock> tryLock(long position, boolean isShared) {
         try {
-            return Optional.ofNullable(file.tryLock(position, 1, isShared));
-        } catch (OverlappingFileLockException e) {
-            return Optional.empty();
+            return file.tryLock(position, 1, isShared);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -118,10 +111,6 @@ final class StateLock implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            throw failure(e);
-        }
+        file.close();
     }
 }
