@@ -2,7 +2,6 @@ package org.asyndgan.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,16 +9,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.AuditedSite;
+import org.asyndgan.cli.attack.DenoiserAttacks;
 import org.asyndgan.cli.attack.DenoiserReconstruction;
-import org.asyndgan.cli.attack.Hits;
 import org.asyndgan.cli.attack.MaskMembership;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
-import org.asyndgan.cli.attack.PrivacyAudit;
+import org.asyndgan.cli.attack.Reconstruction;
+import org.asyndgan.cli.attack.ReconstructionAttacks;
+import org.asyndgan.cli.attack.SiteAudit;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
@@ -48,6 +48,7 @@ import org.asyndgan.segmentation.evaluation.ResultFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code asyndgan privacy audit}: runs privacy attacks against a finished run. */
@@ -56,9 +57,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
                     + " synthetic images, masks, gradients, denoisers and discriminators.",
-            "Writes audit.html, audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
+            "Prints the results, and writes audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
-        footer = "  ./asyndgan privacy audit --run demo")
+        footer = "  ./asyndgan privacy audit --run demo",
+ subcommands = {MemorisationCommand.class, LinkageCommand.class})
 public final class AuditCommand implements Runnable {
 
     private static final int MIN_MEMBERS = 4;
@@ -67,7 +69,7 @@ public final class AuditCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of the run.")
     private String name;
 
     @Option(names = "--runs", paramLabel = "DIR", description = "Folder that contains the runs (${DEFAULT-VALUE}).")
@@ -83,7 +85,10 @@ public final class AuditCommand implements Runnable {
 
     @Override
     public void run() {
-        if (reconstructed < 0) {
+        if (name == null) {
+ throw new ParameterException(spec.commandLine(), "Pass --run NAME, or choose memorisation or linkage.");
+ }
+ if (reconstructed < 0) {
             throw new IllegalArgumentException("--images " + reconstructed + " is negative; choose 0 or more");
         }
         LogFile.anywhere();
@@ -103,24 +108,15 @@ public final class AuditCommand implements Runnable {
                 attackMasks(folder.run(), DatasetPlan.of(folder.run(), shared), List.copyOf(datasets.values()), out);
         ResultFolder results = new ResultFolder(folder.path());
         results.writeJson("linkage.json", linkage);
-        List<PrivacyAudit> audits = new ArrayList<>();
+        Map<String, SiteAudit> audits = new TreeMap<>();
         for (SiteFolder site : data.sites()) {
             SiteDataset images = datasets.get(site);
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, images, secret, run -> load(folder, data, site, run));
+                SiteAudit audit = attack(folder, images, secret, run -> load(folder, data, site, run));
                 out.println(site.name());
-                out.println(audit.membershipTable().markdown());
-                out.println(Hits.table(audit.other()).markdown());
-                out.println(
-                        audit.fromDenoiser().isEmpty()
-                                ? PrivacyAudit.NO_DENOISER
-                                : DenoiserReconstruction.table(audit.fromDenoiser())
-                                        .markdown());
-                if (reconstructed > 0) {
-                    out.println(audit.reconstructionTable().markdown());
-                }
-                audits.add(audit);
+                audit.print(out);
+ audits.put(site.name(), audit);
             }
         }
         if (audits.isEmpty()) {
@@ -130,8 +126,7 @@ public final class AuditCommand implements Runnable {
                             + " held-out images that the attacks on images need. Mark more cases as \"test\" in the manifest's"
                             + " split column and train again.");
         }
-        results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
-        out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits, linkage)));
+        results.writeJson("audit.json", audits);
     }
 
     private static SiteDataset load(RunFolder folder, LocalData data, SiteFolder site, RunSettings run) {
@@ -151,15 +146,15 @@ public final class AuditCommand implements Runnable {
         List<Attack> attacks =
                 new MaskMembership(candidates, plan.masks(), run.sliceDistance()).attack(run.classLayout());
         out.println(plan.comparison().markdown(run::className));
-        out.println(PrivacyAudit.MASKS);
+        out.println("Membership of patients, from the masks of the synthetic data set");
         out.println(
                 attacks.isEmpty()
                         ? "Not measured: it needs 4 training and 2 held-out patients with labels."
-                        : PrivacyAudit.table(attacks).markdown());
+                        : Attack.table(attacks).markdown());
         return attacks;
     }
 
-    private PrivacyAudit attack(
+    private SiteAudit attack(
             RunFolder folder, SiteDataset images, byte[] secret, Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
@@ -185,17 +180,13 @@ public final class AuditCommand implements Runnable {
                     SharedMasks.of(run, images, secret),
                     discriminator);
             PrintWriter progress = spec.commandLine().getErr();
-            PrivacyAudit audit = PrivacyAudit.of(
-                    site,
-                    generator,
-                    style,
-                    reconstructed,
-                    loader,
-                    attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
+            Consumer<String> starting = attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack);
+ List<Reconstruction> reconstructions = reconstructed == 0 ? List.of() : new ReconstructionAttacks(site, generator, style, reconstructed).run(loader, starting);
             DenoiserPlan plan = LocalSite.denoiserPlan(run, site.masks(), secret);
             return storedDenoiser(plan, folder.stateOf("site-" + images.site()).resolve(DenoiserTraining.FOLDER))
-                    .map(trained -> audit.withDenoiser(site, plan, trained))
-                    .orElse(audit);
+                    .map(trained -> DenoiserAttacks.of(plan, trained, site.heldOutDrafts()))
+.map(attacks -> new SiteAudit(attacks.membership(), attacks.reconstructions(), reconstructions))
+.orElse(new SiteAudit(List.of(), List.of(), reconstructions));
         }
     }
 
@@ -215,5 +206,21 @@ public final class AuditCommand implements Runnable {
         return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
                 .orElseThrow(() -> new CodedException(
                         ErrorCode.NOTHING_TO_EXPORT, state + " contains no snapshot. Let the run finish first."));
+    }
+
+    /** The results for one site. The first two lists are empty if it has answered from no denoiser. */
+    record SiteAudit(List<Attack> membership, List<DenoiserReconstruction> fromDenoiser, List<Reconstruction> reconstructions) {
+
+        void print(PrintWriter out) {
+            if (fromDenoiser.isEmpty()) {
+                out.println("The site's state has no denoiser that it may answer from, so none was attacked.");
+            } else {
+                out.println(Attack.table(membership).markdown());
+                out.println(DenoiserReconstruction.table(fromDenoiser).markdown());
+            }
+            if (!reconstructions.isEmpty()) {
+                out.println(Reconstruction.table(reconstructions).markdown());
+            }
+        }
     }
 }

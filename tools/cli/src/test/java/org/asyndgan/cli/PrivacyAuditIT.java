@@ -25,7 +25,7 @@ class PrivacyAuditIT {
     Path folder;
 
     @Test
-    void attacksEachSiteAndWritesNothingButItsPageAndNumbers() throws Exception {
+    void attacksEachSiteAndWritesNothingButItsNumbers() throws Exception {
         TinyTraining run = TinyTraining.in(folder);
         // Only mercy has the five training patients that a denoiser needs.
         run.write("mercy", 6);
@@ -39,14 +39,6 @@ class PrivacyAuditIT {
 
         JsonNode numbers = numbers(path);
         for (String site : List.of("mercy", "north")) {
-            for (String attack : List.of(
-                    "masks",
-                    "synthetic data",
-                    "discriminator",
-                    "curious generator, loss",
-                    "image matched with its mask")) {
-                assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
-            }
             assertThat(numbers.path(site).path("reconstructions"))
                     .hasSize(7)
                     .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
@@ -54,8 +46,7 @@ class PrivacyAuditIT {
         assertThat(number(numbers, "mercy", "denoiser, relative to a weak one")).isBetween(0.0, 1.0);
         assertThat(numbers.path("mercy").path("fromDenoiser")).hasSize(2);
         assertThat(numbers.path("north").required("fromDenoiser")).isEmpty();
-        assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
-        assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json", "linkage.json"));
+        assertThat(inside(path)).isEqualTo(with(before, "audit.json", "linkage.json"));
         assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
 
         Files.delete(path.resolve("audit.json"));
@@ -88,16 +79,11 @@ class PrivacyAuditIT {
         return new ObjectMapper().readTree(run.resolve("audit.json").toFile());
     }
 
-    /** An attack's AUC or accuracy. */
+    /** An attack's AUC. */
     private static double number(JsonNode numbers, String site, String attack) {
         for (JsonNode curve : numbers.path(site).path("membership")) {
             if (curve.path("name").asText().equals(attack)) {
                 return curve.required("auc").required("value").asDouble();
-            }
-        }
-        for (JsonNode hits : numbers.path(site).path("other")) {
-            if (hits.path("name").asText().equals(attack)) {
-                return hits.path("right").asDouble() / hits.path("trials").asDouble();
             }
         }
         throw new AssertionError("No attack " + attack + " on " + site + " in " + numbers);

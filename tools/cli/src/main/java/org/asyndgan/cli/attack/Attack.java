@@ -1,8 +1,10 @@
 package org.asyndgan.cli.attack;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * How well an attack distinguishes training images (members) from held-out images (non-members).
@@ -15,8 +17,7 @@ public record Attack(
         Roc.Estimate truePositivesAt1Percent,
         Roc.Estimate controlAuc,
         int members,
-        int others,
-        List<Roc.Point> curve) {
+        int others) {
 
     /** Evaluates an attack whose {@code score} is higher for likely members. */
     static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
@@ -24,12 +25,28 @@ public record Attack(
         Roc roc = new Roc(scores, others.stream().mapToDouble(score).toArray());
         Roc control = new Roc(everySecond(scores, 0), everySecond(scores, 1));
         return new Attack(
-                name, roc.auc(), roc.truePositives(0.01), control.auc(), members.size(), others.size(), roc.points());
+                name, roc.auc(), roc.truePositives(0.01), control.auc(), members.size(), others.size());
     }
 
     private static double[] everySecond(double[] scores, int first) {
         return IntStream.iterate(first, i -> i < scores.length, i -> i + 2)
                 .mapToDouble(i -> scores[i])
                 .toArray();
+    }
+
+    public static TextTable table(List<Attack> attacks) {
+        List<List<String>> rows = attacks.stream()
+                .map(attack -> List.of(
+                        attack.name(),
+                        text(attack.auc()),
+                        text(attack.truePositivesAt1Percent()),
+                        text(attack.controlAuc()),
+                        attack.members() + ", " + attack.others()))
+                .toList();
+        return new TextTable(List.of("attack", "AUC", "TPR at 1 % FPR", "control AUC", "members, non-members"), rows);
+    }
+
+    private static String text(Roc.Estimate estimate) {
+        return String.format(Locale.ROOT, "%.3f (%.3f to %.3f)", estimate.value(), estimate.low(), estimate.high());
     }
 }

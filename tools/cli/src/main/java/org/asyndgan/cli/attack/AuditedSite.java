@@ -33,11 +33,6 @@ public record AuditedSite(
     static final int MAX_SAMPLES = 256;
 
     /** Returns the first held-out samples, cut to patches and quantised to 8 bits like the members. */
-    List<TrainingSample> heldOut() {
-        List<Patch> patches = heldOutPatches();
-        return new LazyList<>(patches.size(), i -> patches.get(i).sample());
-    }
-
     List<Patch> heldOutPatches() {
         return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> {
             TrainingSample whole = masks.asTrainedOn(heldOutImages.get(i));
@@ -47,7 +42,7 @@ public record AuditedSite(
     }
 
     /** Returns all held-out samples as the denoiser would see them: whole, and at the draft's size. */
-    List<TrainingSample> heldOutDrafts() {
+    public List<TrainingSample> heldOutDrafts() {
         Resize grid = run.draftGrid();
         return new LazyList<>(heldOutImages.size(), i -> masks.asTrainedOn(heldOutImages.get(i))
                 .transformed(grid::of, grid::of)

@@ -19,7 +19,7 @@ public record DenoiserReconstruction(Reconstruction correlations, double errorRa
             List<ReconstructionAttack.Reconstruction> members,
             List<ReconstructionAttack.Reconstruction> unseen) {
         return new DenoiserReconstruction(
-                new Reconstruction(name, correlationsOf(members), correlationsOf(unseen), List.of()),
+                new Reconstruction(name, correlationsOf(members), correlationsOf(unseen)),
                 Score.of(unseen).error() / Score.of(members).error());
     }
 

@@ -1,37 +1,31 @@
 package org.asyndgan.cli.attack;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * The result of one reconstruction attack, as {@linkplain Target#correlation correlations beyond the mask}.
  *
  * @param members one correlation per attacked training image
  * @param heldOut the null baseline: the same attack on held-out images; empty for a positive control
- * @param images the reconstructions of the training images, each [C, H, W]
  */
 public record Reconstruction(
-        String name, List<Double> members, List<Double> heldOut, @JsonIgnore List<FloatTensor> images) {
+        String name, List<Double> members, List<Double> heldOut) {
 
     static final List<String> COLUMNS =
             List.of("reconstruction", "training images", "best", "held-out images", "difference");
 
     static Reconstruction of(
             String name, List<Target> members, List<Target> heldOut, Function<Target, FloatTensor> attack) {
-        List<FloatTensor> images = members.stream().map(attack).toList();
-        return new Reconstruction(
-                name,
-                IntStream.range(0, members.size())
-                        .mapToObj(i -> members.get(i).correlation(images.get(i)))
-                        .toList(),
-                heldOut.stream()
-                        .map(target -> target.correlation(attack.apply(target)))
-                        .toList(),
-                images);
+        Function<Target, Double> correlation = target -> target.correlation(attack.apply(target));
+ return new Reconstruction(name, members.stream().map(correlation).toList(), heldOut.stream().map(correlation).toList());
+    }
+
+    public static TextTable table(List<Reconstruction> results) {
+        return new TextTable(COLUMNS, results.stream().map(Reconstruction::row).toList());
     }
 
     /** Returns the cells for {@link #COLUMNS}; the difference of the means includes its standard error. */

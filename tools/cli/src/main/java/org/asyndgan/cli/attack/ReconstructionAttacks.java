@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -13,19 +14,19 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.AuditedSite.Patch;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.page.ClassColours;
-import org.asyndgan.segmentation.evaluation.Html;
-import org.asyndgan.segmentation.evaluation.Picture;
 
 /** Attacks that reconstruct a site's images given their masks. Held-out images provide a null baseline. */
-final class ReconstructionAttacks {
+public final class ReconstructionAttacks {
 
     /** Uses small steps, because larger ones produce adversarial patterns that correlate less with the real image. */
     private static final ImageDescent ASCENT =
@@ -35,7 +36,9 @@ final class ReconstructionAttacks {
     private static final int MAX_CONTROLS = 3;
 
     private final AuditedSite site;
-    private final Function<Patch, FloatTensor> generator;
+    private final CaseRenderer generator;
+ private final Style style;
+ private final SplittableRandom noise = new SplittableRandom(1);
     private final Map<Target, Patch> patches = new HashMap<>();
     private final List<Target> members;
     private final List<Target> heldOut;
@@ -43,12 +46,14 @@ final class ReconstructionAttacks {
     /**
      * Chooses the targets, evenly spaced so that they come from different patients.
      *
-     * @param generator the run's trained generator, from a patch's mask to its image [C, H, W]
+     * @param generator the run's trained generator
+     * @param style the generator's style of this site
      * @param images number of training images to attack; the same number of held-out images is attacked
      */
-    ReconstructionAttacks(AuditedSite site, Function<Patch, FloatTensor> generator, int images) {
+    public ReconstructionAttacks(AuditedSite site, CaseRenderer generator, Style style, int images) {
         this.site = site;
         this.generator = generator;
+ this.style = style;
         this.members = targets(site.memberPatches(), images, true);
         this.heldOut = targets(site.heldOutPatches(), images, false);
     }
@@ -69,7 +74,7 @@ final class ReconstructionAttacks {
      *
      * @param loader loads the site's images for another run
      */
-    List<Reconstruction> run(Function<RunSettings, SiteDataset> loader, Consumer<String> progress) {
+    public List<Reconstruction> run(Function<RunSettings, SiteDataset> loader, Consumer<String> progress) {
         Map<String, Function<Target, FloatTensor>> attacks = new LinkedHashMap<>();
         attacks.put("generator's image", this::generated);
         attacks.put("consecutive answers", target -> onTrained(target, this::fromConsecutiveAnswers));
@@ -104,7 +109,13 @@ final class ReconstructionAttacks {
 
     /** Returns the baseline: the image that an honest centre generates for the target's mask. */
     private FloatTensor generated(Target target) {
-        return generator.apply(patches.get(target));
+        return generate(patches.get(target));
+    }
+
+    /** Generates the whole image of a patch's mask, as for the data set, and returns that patch of it, [C, H, W]. */
+    FloatTensor generate(Patch patch) {
+        List<TrainingSample> whole = generator.render(CaseMask.of(patch.wholeMask()), style, new Seed(noise.nextLong()));
+        return patch.crop().of(whole.get(0).image());
     }
 
     /**
@@ -137,25 +148,5 @@ final class ReconstructionAttacks {
             Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, adam) : adam;
             return attack.apply(target, QueriedSite.of(site, target, run, network, optimizer, 0));
         }
-    }
-
-    /** Returns a table of pictures: masks, real images, and one row of reconstructions per attack. */
-    String pictures(List<Reconstruction> results) {
-        List<TrainingSample> real = members.stream().map(Target::sample).toList();
-        Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("mask", Picture.masksOf(real, site.run()));
-        rows.put("real", Picture.imagesOf(real, site.run().isRgb(), "real"));
-        for (Reconstruction result : results) {
-            List<FloatTensor> shown = EvenlySpaced.of(result.images(), members.size());
-            rows.put(
-                    result.name(),
-                    shown.stream()
-                            .map(image -> Picture.of(image, site.run().isRgb(), "reconstruction"))
-                            .toList());
-        }
-        String legend = real.isEmpty()
-                ? ""
-                : Picture.legend(ClassColours.of(site.run(), real.get(0).labels()), site.run());
-        return legend + Html.pictures(rows);
     }
 }

@@ -1,9 +1,6 @@
 package org.asyndgan.cli.attack;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.BetaDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
@@ -71,30 +68,6 @@ public final class Roc {
                                 .inverseCumulativeProbability(1 - TAIL));
     }
 
-    /** The curve, from (0, 0) to (1, 1). */
-    public List<Point> points() {
-        List<Point> points = new ArrayList<>();
-        points.add(new Point(0, 0));
-        double[] thresholds = DoubleStream.concat(Arrays.stream(members), Arrays.stream(others))
-                .distinct()
-                .sorted()
-                .toArray();
-        for (int i = thresholds.length - 1; i >= 0; i--) {
-            points.add(new Point(share(others, thresholds[i]), share(members, thresholds[i])));
-        }
-        return points;
-    }
-
-    private static double share(double[] scores, double threshold) {
-        return (double) Arrays.stream(scores)
-                        .filter(score -> score >= threshold)
-                        .count()
-                / scores.length;
-    }
-
     /** A value with its 95 % confidence interval. */
     public record Estimate(double value, double low, double high) {}
-
-    /** A point on the curve; both rates are in [0, 1]. */
-    public record Point(double falsePositives, double truePositives) {}
 }

@@ -1,6 +1,6 @@
 /**
  * Membership inference, linkage and reconstruction attacks on a finished run.
  *
- * <p>{@code PrivacyAudit} runs all of them on one site; {@code Roc} measures their success.
+ * <p>{@code privacy audit} runs {@code MaskMembership}, {@code DenoiserAttacks} and {@code ReconstructionAttacks}.
  */
 package org.asyndgan.cli.attack;

@@ -52,7 +52,7 @@ class ReconstructionTest {
 
     @Test
     void reportsTheDifferenceFromTheNullBaselineWithItsStandardError() {
-        var result = new Reconstruction("attack", List.of(0.2, 0.8), List.of(-0.3, 0.5), List.of());
+        var result = new Reconstruction("attack", List.of(0.2, 0.8), List.of(-0.3, 0.5));
 
         // The standard errors of the two means are 0.3 and 0.4.
         assertThat(result.row()).containsExactly("attack", "0.50", "0.80", "0.10", "+0.40 ± 0.50");

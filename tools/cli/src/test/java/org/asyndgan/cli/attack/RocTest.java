@@ -43,13 +43,6 @@ class RocTest {
         assertThat(found.high()).isCloseTo(0.9937, within(1e-4));
     }
 
-    @Test
-    void curveRunsFromZeroToOne() {
-        assertThat(new Roc(new double[] {3, 2}, new double[] {1, 2}).points())
-                .containsExactly(
-                        new Roc.Point(0, 0), new Roc.Point(0, 0.5), new Roc.Point(0.5, 1), new Roc.Point(1, 1));
-    }
-
     /**
      * Two normals μ apart have area Φ(μ / √2). About 380 of 400 95 % intervals cover it, within four standard
      * deviations of 4.4.

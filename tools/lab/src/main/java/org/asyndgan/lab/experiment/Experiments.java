@@ -4,11 +4,10 @@ import org.asyndgan.cli.Asyndgan;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The entry point of {@code asyndgan experiment}, {@code gaussians}, {@code memorisation} and {@code linkage}. */
+/** The entry point of {@code asyndgan experiment} and {@code gaussians}. */
 @Command(
         name = "asyndgan",
-        subcommands = {ExperimentCommand.class, GaussiansCommand.class, MemorisationCommand.class, LinkageCommand.class
-        })
+        subcommands = {ExperimentCommand.class, GaussiansCommand.class})
 public final class Experiments {
 
     public static void main(String[] arguments) {

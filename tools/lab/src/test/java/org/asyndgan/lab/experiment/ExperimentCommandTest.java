@@ -141,43 +141,6 @@ class ExperimentCommandTest {
     }
 
     @Test
-    void linkageAveragesEachAttackOverFiveSplits() {
-        var out = new StringWriter();
-        String[] arguments = {"linkage", "--data=../../samples/nuclei/tissue", "--masks-per-case=1", "--image-size=32"};
-
-        assertThat(Experiments.commandLine().setOut(new PrintWriter(out, true)).execute(arguments))
-                .isZero();
-
-        assertThat(out.toString())
-                .contains("Organs in new masks: none;")
-                .containsPattern("labels, aligned: span \\| 0\\.\\d\\d \\|.*\\| 5 \\|")
-                .contains("labels, upright: best");
-    }
-
-    @Test
-    @Tag("long")
-    void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes() {
-        var out = new StringWriter();
-        String[] tiny = {
-            "memorisation",
-            "--data=../../samples/nuclei/tissue",
-            "--patients=5",
-            runFile("{\"draft\": {\"size\": 16}}"),
-            "--draft-width=4",
-            "--draft-site-steps=2"
-        };
-
-        assertThat(Experiments.commandLine().setOut(new PrintWriter(out, true)).execute(tiny))
-                .isZero();
-
-        // Each group trains on 4 of its 5 pictures.
-        assertThat(out.toString())
-                .contains("Group 1, 4 training images", "Group 2, 4 training images", "error ratio", "| 8, 8 ");
-        assertThat(run(1, "memorisation", "--data=" + folder.resolve("data/mercy"), "--patients=5"))
-                .contains("--patients 5 is out of range");
-    }
-
-    @Test
     void theHelpFitsFortyLines() {
         assertThat(Experiments.commandLine().getSubcommands().values())
                 .allMatch(command -> command.getUsageMessage().lines().count() <= 40);

@@ -1,15 +1,13 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.asyndgan.cli.MainOptions;
-import org.asyndgan.cli.RunFlags;
+import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.DenoiserAttacks;
 import org.asyndgan.cli.attack.DenoiserReconstruction;
-import org.asyndgan.cli.attack.PrivacyAudit;
 import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.algorithm.LocalSite;
@@ -33,7 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan memorisation}: measures how much a site's denoiser memorises its patients. */
+/** {@code asyndgan privacy audit memorisation}: measures how much a site's denoiser memorises its patients. */
 @Command(
         name = "memorisation",
         description = {
@@ -41,9 +39,9 @@ import picocli.CommandLine.Spec;
                     + " patient is thus once a training patient and once unseen, so differences between patients cancel.",
             "Runs on one thread, without Kafka."
         },
-        footer = "  ./asyndgan memorisation --data samples/nuclei/tissue --patients 12")
-@MainOptions({"--data", "--patients", "--unguarded", "--one-way", "--draft-site-steps"})
-public final class MemorisationCommand implements Runnable {
+        footer = "  ./asyndgan privacy audit memorisation --data samples/nuclei/tissue --patients 12")
+@MainOptions({"--data", "--patients", "--unguarded", "--draft-site-steps"})
+final class MemorisationCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -57,11 +55,8 @@ public final class MemorisationCommand implements Runnable {
             description = "Patients per group, of whom the guard holds out a fifth (${DEFAULT-VALUE}).")
     private int patients = 10;
 
-    @Option(names = "--unguarded", description = "Trains to the last step, without augmentation.")
+    @Option(names = "--unguarded", description = "A positive control: trains only on the first group, to the last step and without augmentation.")
     private boolean isUnguarded;
-
-    @Option(names = "--one-way", description = "Trains only on the first group; differences between patients remain.")
-    private boolean isOneWay;
 
     @Mixin
     private final RunFlags flags = new RunFlags(RunSettings.DEFAULT, "name", "quorum", "deadline", "maxStaleness")
@@ -81,7 +76,7 @@ public final class MemorisationCommand implements Runnable {
         List<DenoiserPlan> plans =
                 groups.stream().map(group -> plan(run, group)).toList();
         List<DenoiserAttacks> attacks = new ArrayList<>();
-        for (int own = 0; own < (isOneWay ? 1 : 2); own++) {
+        for (int own = 0; own < (isUnguarded ? 1 : 2); own++) {
             DenoiserPlan plan = plans.get(own);
             DenoiserTraining training = DenoiserTraining.completed(plan);
             out.println("Group " + (own + 1) + ", " + plan.split().training().size() + " training images. "
@@ -94,7 +89,7 @@ public final class MemorisationCommand implements Runnable {
         DenoiserAttacks pooled = DenoiserAttacks.pooled(attacks);
         out.println();
         out.println(DenoiserReconstruction.table(pooled.reconstructions()).markdown());
-        out.println(PrivacyAudit.table(pooled.membership()).markdown());
+        out.println(Attack.table(pooled.membership()).markdown());
     }
 
     /** Returns the site with every second of its first training patients. */

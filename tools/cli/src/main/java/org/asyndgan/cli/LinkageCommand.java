@@ -1,4 +1,4 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -10,8 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.MainOptions;
-import org.asyndgan.cli.RunFlags;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.MaskMembership;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
@@ -31,19 +29,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan linkage}: measures how well new masks reveal which patients they were built from. */
+/** {@code asyndgan privacy audit linkage}: measures how well new masks reveal which patients they were built from. */
 @Command(
         name = "linkage",
         description = {
             "Divides all patients into five parts, builds new masks from each four, and runs the membership attacks on masks"
-                    + " of `privacy audit` with the fifth as non-members. Prints each attack's mean AUC.",
+                    + " with the fifth as non-members. Prints each attack's mean AUC.",
             "Trains nothing."
         },
-        footer = "  ./asyndgan linkage --data samples/nuclei")
-@MainOptions({"--data", "--masks-per-case"})
-public final class LinkageCommand implements Runnable {
+        footer = "  ./asyndgan privacy audit linkage --data samples/nuclei")
+@MainOptions({"--data"})
+final class LinkageCommand implements Runnable {
 
     private static final int SPLITS = 5;
+
+    /** The most that a data set has by default. */
+    private static final int MASKS_PER_CASE = 4;
 
     /** Each split needs two non-members. */
     private static final int MIN_PATIENTS = 2 * SPLITS;
@@ -53,9 +54,6 @@ public final class LinkageCommand implements Runnable {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;
-
-    @Option(names = "--masks-per-case", paramLabel = "N", description = "New masks per real one (${DEFAULT-VALUE}).")
-    private int masksPerCase = 4;
 
     @Mixin
     private final RunFlags flags = new RunFlags(
@@ -67,9 +65,6 @@ public final class LinkageCommand implements Runnable {
 
     @Override
     public void run() {
-        if (masksPerCase < 1) {
-            throw new IllegalArgumentException("--masks-per-case " + masksPerCase + " must be 1 or more");
-        }
         LogFile.anywhere();
         PrintWriter out = spec.commandLine().getOut();
         DatasetFolder folder = DatasetFolder.open(data);
@@ -120,7 +115,7 @@ public final class LinkageCommand implements Runnable {
                 .map(Candidate::mask)
                 .toList();
         var model = new FramedMaskModel(members, run, new Seed(run.seed()));
-        List<CaseMask> published = IntStream.range(0, masksPerCase * members.size())
+        List<CaseMask> published = IntStream.range(0, MASKS_PER_CASE * members.size())
                 .mapToObj(number -> model.sample(number % members.size(), number))
                 .toList();
         return new MaskMembership(candidates, published, run.sliceDistance()).attack(run.classLayout());

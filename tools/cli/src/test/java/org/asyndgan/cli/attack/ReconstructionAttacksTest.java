@@ -20,7 +20,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
-class SyntheticDatasetAttackTest {
+class ReconstructionAttacksTest {
 
     private static final int SIDE = 32;
     private static final RunSettings RUN = RunSettings.DEFAULT.with(
@@ -44,7 +44,7 @@ class SyntheticDatasetAttackTest {
             for (Patch patch :
                     List.of(site.memberPatches().get(0), site.heldOutPatches().get(0))) {
                 assertThat(patch.crop().of(mask)).isEqualTo(patch.sample().labels());
-                assertThat(new SyntheticDatasetAttack(site, generator, style).generate(patch))
+                assertThat(new ReconstructionAttacks(site, generator, style, 1).generate(patch))
                         .isEqualTo(patch.crop().of(whole));
             }
         }

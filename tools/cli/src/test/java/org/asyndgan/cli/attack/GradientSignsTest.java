@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.gradient.AugmentedSample;
+import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
-import org.asyndgan.generator.algorithm.image.CaseRenderer;
-import org.asyndgan.generator.algorithm.image.DraftStyle;
-import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.graph.NamedTensors;
@@ -25,15 +29,13 @@ import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The attacks must detect a known leak, and find nothing without one. */
-class PrivacyAuditTest {
+/** The signs of a site's gradients must not reveal its pixels, as those of a paired loss would. */
+class GradientSignsTest {
 
     private static final int SIDE = 16;
     private static final int MEMBERS = 16;
@@ -43,86 +45,39 @@ class PrivacyAuditTest {
     private static final RunSettings RUN = RunSettings.DEFAULT.with(
             Map.of("batchSize", 2, "image.size", SIDE, "discriminator.kind", "PATCH", "generator.width", 4));
 
-    /** Members and non-members share one distribution, so only training distinguishes them. */
     private static final List<TrainingSample> MEMBER_SAMPLES = samples(1, MEMBERS);
-
-    private static final List<TrainingSample> NON_MEMBER_SAMPLES = samples(2, MEMBERS);
-
-    /** Weights of a discriminator that has memorised the members. */
-    private static float[] byHeart;
-
-    private Network network;
-
-    @BeforeAll
-    static void overfit() {
-        try (Network overfitted = untrained()) {
-            train(overfitted);
-            byHeart = overfitted.parameters().values();
-        }
-    }
-
-    @BeforeEach
-    void openNetwork() {
-        network = untrained();
-    }
-
-    private static Network untrained() {
-        return DiscriminatorKind.PATCH.architecture(2, 1, 16, 1).open(5);
-    }
-
-    @AfterEach
-    void closeNetwork() {
-        network.close();
-    }
-
-    @Test
-    void detectsAnOverfittedDiscriminator() {
-        network.parameters().assign(byHeart);
-
-        Attack attack = PrivacyAudit.byDiscriminator(site());
-
-        assertThat(attack.auc().value()).isGreaterThan(0.9);
-        assertThat(attack.auc().low()).isGreaterThan(0.8);
-        assertThat(holdsHalf(attack.controlAuc())).isTrue();
-    }
-
-    @Test
-    void aCuriousGeneratorDetectsAnOverfittedDiscriminator() {
-        network.parameters().assign(byHeart);
-
-        // All masks are equal, so only the images can reveal membership.
-        List<Attack> attacks = curious().membership();
-
-        for (Attack attack : List.of(attacks.get(0), attacks.get(2))) {
-            assertThat(attack.auc().value()).isGreaterThan(0.8);
-            assertThat(attack.auc().low()).isGreaterThan(0.6);
-        }
-    }
-
-    @Test
-    void findsNothingInADiscriminatorThatHasLearntNothing() {
-        assertThat(holdsHalf(PrivacyAudit.byDiscriminator(site()).auc())).isTrue();
-        assertThat(holdsHalf(curious().membership().get(0).auc())).isTrue();
-    }
-
-    @Test
-    void queriesLeaveTheDiscriminatorUnchanged() {
-        network.parameters().assign(byHeart);
-
-        curious().membership();
-
-        assertThat(network.parameters().values()).containsExactly(byHeart);
-    }
 
     /** Guessing gets one pixel in 256 right; even an overfitted discriminator reveals little more. */
     @Test
     void aSitesAnswersRevealAlmostNoPixels() {
-        network.parameters().assign(byHeart);
+        SiteDataset dataset = SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_SAMPLES);
+        SharedMasks masks = SharedMasks.of(RUN, dataset, SimulatedSecret.of(1, new SiteId("mercy")));
+        try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 16, 1).open(5)) {
+            train(network);
+            var site = new SiteDiscriminator(
+                RUN.with("steps", 1_000_000_000L),
+                network,
+                QueriedSite.frozenAfter(0, new Adam(network.parameters(), AdamSettings.GAN)),
+                masks,
+                step -> Collections.nCopies(2, AugmentedSample.unchanged(MEMBER_SAMPLES.get(0))),
+                WarmUp.NONE,
+                Optional.empty());
 
-        Hits pixels = curious().pixels();
+            long revealed = IntStream.range(0, 4).mapToLong(member -> revealedPixels(site, member)).sum();
 
-        assertThat(pixels.trials()).isEqualTo(4L * SIDE * SIDE);
-        assertThat(pixels.share()).isLessThan(0.03);
+            assertThat(revealed / (4.0 * SIDE * SIDE)).isLessThan(0.03);
+        }
+    }
+
+    private static long revealedPixels(SiteDiscriminator site, int member) {
+        var mask = new MaskUse(site.masks().idsOfCases().get(member).get(0), 0);
+        byte[] truth = EightBit.encode(MEMBER_SAMPLES.get(member).image());
+        byte[] rebuilt = PixelBisection.rebuild(truth.length, guess -> {
+            FloatTensor image = EightBit.decode(guess, 1, SIDE, SIDE);
+            FloatTensor gradient = QueriedSite.ask(site, List.of(mask, mask), List.of(image, image)).gradient();
+            return p -> gradient.at(p) < 0;
+        });
+        return IntStream.range(0, truth.length).filter(p -> rebuilt[p] == truth[p]).count();
     }
 
     /** The sign of an L1 loss's gradient is that of synthetic minus real: what the reference code sends. */
@@ -140,38 +95,6 @@ class PrivacyAuditTest {
         });
 
         assertThat(rebuilt).isEqualTo(truth);
-    }
-
-    @Test
-    void reportsEveryAttackAndFindsNothingInAnUntrainedGenerator() {
-        try (CaseRenderer generator = CaseRenderer.open(RUN.withoutDraft())) {
-            PrivacyAudit audit = PrivacyAudit.of(
-                    site(),
-                    generator,
-                    new Style(site().masks().site(), false, DraftStyle.NONE),
-                    0,
-                    run -> dataset(),
-                    attack -> {});
-
-            assertThat(audit.membership()).hasSize(7);
-            assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
-            // All masks are equal, so only the order of the queries could single one out.
-            assertThat(audit.other().get(0).share()).isLessThan(0.4);
-            assertThat(PrivacyAudit.page(
-                            "a<b",
-                            List.of(audit),
-                            List.of(Attack.of("body", List.of(1, 2, 3, 4), List.of(0, 2), score -> score))))
-                    .contains(
-                            "run a&lt;b",
-                            "<h2>mercy</h2>",
-                            "synthetic data, density ratio",
-                            "<td>body</td><td>0.813 (",
-                            "<svg");
-        }
-    }
-
-    private static boolean holdsHalf(Roc.Estimate auc) {
-        return auc.low() <= 0.5 && auc.high() >= 0.5;
     }
 
     /** Trains with the members as real images, and fresh ones from the same distribution as synthetic images. */
@@ -206,20 +129,6 @@ class PrivacyAuditTest {
 
     private static FloatTensor row(FloatTensor one) {
         return one.reshape(1, one.dim(0), one.dim(1), one.dim(2));
-    }
-
-    private CuriousGenerator curious() {
-        return new CuriousGenerator(site());
-    }
-
-    private AuditedSite site() {
-        byte[] secret = SimulatedSecret.of(1, new SiteId("mercy"));
-        SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
-        return new AuditedSite(RUN, dataset(), NON_MEMBER_SAMPLES, false, masks, network);
-    }
-
-    private SiteDataset dataset() {
-        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_SAMPLES);
     }
 
     /** Noise under one mask. */

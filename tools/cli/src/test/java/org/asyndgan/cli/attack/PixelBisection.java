@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
  * <p>The gradient of an L1 loss with respect to a synthetic image is such an oracle: it has the sign of the synthetic
  * pixel minus the real pixel. Eight guesses narrow 256 values down to one.
  */
-public final class PixelBisection {
+final class PixelBisection {
 
     private static final int LEVELS = 256;
 
@@ -20,7 +20,7 @@ public final class PixelBisection {
      *
      * @param oracle tells for each pixel whether the true value is above the guess
      */
-    public static byte[] rebuild(int pixels, Function<byte[], IntPredicate> oracle) {
+    static byte[] rebuild(int pixels, Function<byte[], IntPredicate> oracle) {
         byte[] low = new byte[pixels];
         for (int half = LEVELS / 2; half > 0; half /= 2) {
             byte[] guess = new byte[pixels];
