@@ -198,7 +198,7 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** Continues at a later step with weights that were trained elsewhere, and validates them like its own. */
-    void advanceTo(long laterStep, float[] weights) {
+    public void advanceTo(long laterStep, float[] weights) {
         network.parameters().assign(weights);
         long previousStep = step;
         step = laterStep;

@@ -24,7 +24,6 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.FederatedTraining;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
@@ -87,7 +86,7 @@ public final class Comparison {
     }
 
     /**
-     * Trains a U-Net on a training set and returns its score.
+     * Trains a U-Net on a training set other than {@link TrainingSet#FEDAVG}, and returns its score.
      *
      * @param synthetic the samples of the set's {@linkplain TrainingSet#synthetic source}, the same in every call; empty
      *     if it has none
@@ -102,12 +101,6 @@ public final class Comparison {
     }
 
     private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        if (set.equals(TrainingSet.FEDAVG)) {
-            try (FederatedTraining federation = new FederatedTraining(run, real)) {
-                Curve losses = train(set, federation::step, steps);
-                return evaluate(set, federation.global(), losses, federation.exchanged());
-            }
-        }
         Optional<TrainingSet> first = set.pretraining();
         Optional<float[]> weights = first.map(source -> finishedWeights.computeIfAbsent(
                 new Training(source, validationSites(set)),
@@ -160,7 +153,8 @@ public final class Comparison {
                 .toList();
     }
 
-    private Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
+    /** Takes all steps of a U-Net, and returns their losses. */
+    public Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
         List<Double> losses = new ArrayList<>();
         while (losses.size() < run.segmentation().steps()) {
             losses.add(step.getAsDouble());
@@ -169,7 +163,8 @@ public final class Comparison {
         return Curve.bySteps(set.name(), losses);
     }
 
-    private UNetResult evaluate(
+    /** Scores a trained U-Net on the test cases. */
+    public UNetResult evaluate(
             TrainingSet set, SegmentationTraining uNet, Curve losses, Map<String, ExchangedBytes> exchanged) {
         return new UNetResult(ofTarget(uNet.score(set, test)), losses, segmentations(uNet), exchanged);
     }
@@ -239,11 +234,6 @@ public final class Comparison {
             gan.plusImages(bytes).require();
         }
         SegmentationTraining.memory(run).plusImages(bytes).require();
-        if (sets.contains(TrainingSet.FEDAVG)) {
-            FederatedTraining.memory(run, settings.sites().size())
-                    .plusImages(bytes)
-                    .require();
-        }
     }
 
     private record Training(TrainingSet set, List<String> validationSites) {}

@@ -6,8 +6,8 @@ import java.util.concurrent.Callable;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
-import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.cli.run.TrainerReport;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.segmentation.prediction.Prediction;
@@ -100,7 +100,7 @@ public final class SegmentCommand implements Callable<Integer> {
     }
 
     private int predict() {
-        Path network = RunFolder.find(weights, ManagedWorkers.SEGMENTER, SegmentationTrainer.NETWORK_FILE);
+        Path network = RunFolder.find(weights, WorkerCommands.SEGMENTER, SegmentationTrainer.NETWORK_FILE);
         Scale scale = keepScale ? Scale.KEEP : resize ? Scale.RESIZE : Scale.UNKNOWN;
         try (Screen screen = Screen.open()) {
             screen.stage("Segmenting " + predict + " with " + network + " on " + Engine.describe());

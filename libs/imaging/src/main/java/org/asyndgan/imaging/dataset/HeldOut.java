@@ -36,7 +36,7 @@ public enum HeldOut {
     }
 
     /** A number in [0, 1) that depends only on the text. */
-    static double rank(String text) {
+    public static double rank(String text) {
         byte[] hash = Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
         return (ByteBuffer.wrap(hash).getInt() & 0xFFFF_FFFFL) * 0x1p-32;
     }

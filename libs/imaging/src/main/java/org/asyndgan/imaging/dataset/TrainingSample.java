@@ -1,14 +1,12 @@
 package org.asyndgan.imaging.dataset;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
-import org.asyndgan.imaging.metric.RandomFeatures;
 
 /**
  * A real image and its labels as network input.
@@ -81,14 +79,5 @@ public record TrainingSample(FloatTensor image, LabelMap labels, Unlabelled unla
             }
         }
         return FloatTensor.adopt(means, image.shape());
-    }
-
-    /** Returns the {@link RandomFeatures} of samples that have the same channels and classes. */
-    public static List<double[]> features(List<TrainingSample> samples) {
-        var features = new RandomFeatures(
-                samples.get(0).image.dim(0), samples.get(0).labels.classes());
-        return samples.stream()
-                .map(sample -> features.of(sample.image, sample.labels))
-                .toList();
     }
 }

@@ -17,22 +17,25 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
 
 /** The command lines of a local run's workers. */
-record WorkerCommands(LocalStack stack, RunFolder folder) {
+public record WorkerCommands(LocalStack stack, RunFolder folder) {
+
+    public static final String GENERATOR = "generator";
+    public static final String SEGMENTER = "segmenter";
 
     private static final Pattern ROLE_PROPERTY = Pattern.compile("asyndgan\\.(generator|site|segmenter|live)\\..*");
 
     /** Returns the command lines of the generator, the sites and the segmentation trainer. */
-    Map<String, List<String>> byRole(LocalData data) {
+    public Map<String, List<String>> byRole(LocalData data) {
         String sites = "--sites=" + String.join(",", data.siteNames());
         Map<String, List<String>> commands = new LinkedHashMap<>();
-        commands.put(ManagedWorkers.GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
+        commands.put(GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
         Map<String, Path> ledgers = ledgers(data);
         data.siteNames().forEach(site -> commands.put("site-" + site, site(site, ledgers)));
-        commands.put(ManagedWorkers.SEGMENTER, segmenter(data));
+        commands.put(SEGMENTER, segmenter(data));
         return commands;
     }
 
-    void writeSecrets(LocalData data) {
+    public void writeSecrets(LocalData data) {
         // Secrets derived from the seed make a run reproducible. Differential privacy needs random ones.
         if (!folder.local().hasDifferentialPrivacy()) {
             data.siteIds()

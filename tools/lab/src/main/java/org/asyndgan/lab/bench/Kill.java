@@ -1,7 +1,7 @@
 package org.asyndgan.lab.bench;
 
-import static org.asyndgan.cli.run.ManagedWorkers.GENERATOR;
-import static org.asyndgan.cli.run.ManagedWorkers.SEGMENTER;
+import static org.asyndgan.cli.run.WorkerCommands.GENERATOR;
+import static org.asyndgan.cli.run.WorkerCommands.SEGMENTER;
 
 import java.time.Duration;
 import java.util.ArrayList;

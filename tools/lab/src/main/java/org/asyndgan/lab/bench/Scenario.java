@@ -1,6 +1,6 @@
 package org.asyndgan.lab.bench;
 
-import static org.asyndgan.cli.run.ManagedWorkers.SEGMENTER;
+import static org.asyndgan.cli.run.WorkerCommands.SEGMENTER;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.DemoCommand;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;

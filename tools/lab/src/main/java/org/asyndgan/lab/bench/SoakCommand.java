@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
@@ -98,7 +98,7 @@ public final class SoakCommand implements Callable<Integer> {
 
     /** Prints the kills by phase and by kind of victim, and returns whether every phase has had one. */
     private static boolean coversEveryPhase(List<TrialResult.Hit> hits) {
-        List<String> kinds = List.of(ManagedWorkers.GENERATOR, "site", ManagedWorkers.SEGMENTER, Kill.BROKER);
+        List<String> kinds = List.of(WorkerCommands.GENERATOR, "site", WorkerCommands.SEGMENTER, Kill.BROKER);
         System.out.printf(
                 ROW,
                 Stream.concat(Stream.of("kills in", "total"), kinds.stream()).toArray());

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
@@ -61,7 +61,7 @@ public class ThroughKafka {
         workers = new ManagedWorkers(stack, run, images, RunFolder.create(folder, run.name()), Map.of(), List.of(HEAP));
         records = RunTail.all(workers.link(), run, List.of());
         workers.roles().stream()
-                .filter(role -> !role.equals(ManagedWorkers.SEGMENTER))
+                .filter(role -> !role.equals(WorkerCommands.SEGMENTER))
                 .forEach(workers::start);
         for (int i = 0; i < UNTIMED_FOLDS_PER_SITE * chosen.sites; i++) {
             fold();
@@ -83,7 +83,7 @@ public class ThroughKafka {
     @TearDown
     public void end() throws IOException {
         workers.roles().stream()
-                .filter(role -> !role.equals(ManagedWorkers.SEGMENTER))
+                .filter(role -> !role.equals(WorkerCommands.SEGMENTER))
                 .forEach(workers::kill);
         records.close();
         workers.close();

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.run.LocalReplay;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.TransportException;
@@ -132,7 +132,7 @@ final class Trial {
         if (step < run.settings().steps()) {
             return step < run.settings().draftSteps() ? Phase.DRAFT : Phase.REFINER;
         }
-        return unetStep == 0 && workers.isAlive(ManagedWorkers.GENERATOR) ? Phase.PUBLISHING : Phase.UNET;
+        return unetStep == 0 && workers.isAlive(WorkerCommands.GENERATOR) ? Phase.PUBLISHING : Phase.UNET;
     }
 
     /** Reads the new journal records and events, and returns whether there were any. */
@@ -200,7 +200,7 @@ final class Trial {
             workers.kill(victim);
             workers.start(victim);
         }
-        if (victim.equals(ManagedWorkers.SEGMENTER)) {
+        if (victim.equals(WorkerCommands.SEGMENTER)) {
             unetStep = 0;
             trainerStart = Instant.now();
         }
@@ -232,7 +232,7 @@ final class Trial {
 
     /** Returns the CRC-32C of the U-Net's file, excluding the header because it contains the run name. */
     private long networkChecksum() throws IOException {
-        Path network = run.folder().stateOf(ManagedWorkers.SEGMENTER).resolve("network.safetensors");
+        Path network = run.folder().stateOf(WorkerCommands.SEGMENTER).resolve("network.safetensors");
         ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(network)).order(ByteOrder.LITTLE_ENDIAN);
         CRC32C crc = new CRC32C();
         crc.update(file.position(Long.BYTES + Math.toIntExact(file.getLong(0))));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.asyndgan.base.CodedException;
@@ -20,7 +21,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.lab.experiment.SyntheticSources.GanResult;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.ClassColours;
-import org.asyndgan.segmentation.algorithm.FederatedTraining;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
@@ -116,7 +116,10 @@ public final class Experiment {
             return;
         }
         RunSettings run = folds.get(fold).run().with("seed", seed);
-        Comparison comparison = new Comparison(folds.get(fold).with(run), set -> folderOf(set, fold), missing);
+        if (missing.contains(TrainingSet.FEDAVG)) {
+ FederatedTraining.requireMemory(folds.get(fold));
+ }
+ Comparison comparison = new Comparison(folds.get(fold).with(run), set -> folderOf(set, fold), missing);
         var sources = new SyntheticSources(folds.get(fold).with(run), ofFold(folder, fold), comparison.real(), missing);
         String trial = "seed " + seed + (folds.size() > 1 ? ", fold " + (fold + 1) : "");
         long steps = run.segmentation().steps();
@@ -125,7 +128,8 @@ public final class Experiment {
                     .map(source -> sources.synthetic(source, trial, observer))
                     .orElse(List.of());
             observer.stage(trial + ": U-Net on " + set.name());
-            UNetScore score = comparison.score(set, synthetic, step -> observer.progress("steps", step, steps, ""));
+            LongConsumer progress = step -> observer.progress("steps", step, steps, "");
+ UNetScore score = set.equals(TrainingSet.FEDAVG) ? FederatedTraining.score(run, comparison, folderOf(set, fold), progress) : comparison.score(set, synthetic, progress);
             observer.note(set.name() + ", " + trial + ": Dice " + TextTable.decimal(score.dice(), 4));
             if (fold == folds.size() - 1) {
                 report();

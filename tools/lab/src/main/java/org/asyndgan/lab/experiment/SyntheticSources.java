@@ -25,8 +25,6 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.metric.KernelDistance;
-import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -146,7 +144,8 @@ final class SyntheticSources {
 
     /** The kernel distance takes quadratic time, so it is computed on a subset. */
     private static List<double[]> features(List<TrainingSample> samples) {
-        return TrainingSample.features(EvenlySpaced.of(samples, MAX_COMPARED));
+        var features = new RandomFeatures(samples.get(0).image().dim(0), samples.get(0).labels().classes());
+ return EvenlySpaced.of(samples, MAX_COMPARED).stream().map(sample -> features.of(sample.image(), sample.labels())).toList();
     }
 
     /** Creates the pooled GAN, whose discriminator sees as many images per step as all AsynDGAN sites combined. */

@@ -2,7 +2,7 @@ package org.asyndgan.lab.bench;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.asyndgan.cli.run.ManagedWorkers.GENERATOR;
+import static org.asyndgan.cli.run.WorkerCommands.GENERATOR;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -24,7 +24,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.asyndgan.cli.Asyndgan;
-import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.JournalReader;

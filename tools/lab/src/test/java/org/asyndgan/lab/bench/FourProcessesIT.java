@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.run.Launcher;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.cli.run.WorkerProcess;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
@@ -46,26 +46,26 @@ class FourProcessesIT {
             workers.start(EAST);
             monitor.untilStep(monitor.step() + 5);
 
-            assertThat(workers.stop(ManagedWorkers.GENERATOR))
+            assertThat(workers.stop(WorkerCommands.GENERATOR))
                     .as("exit code of a generator that was not fenced")
                     .isZero();
-            assertThat(WorkerMonitor.snapshots(folder.stateOf(ManagedWorkers.GENERATOR)))
+            assertThat(WorkerMonitor.snapshots(folder.stateOf(WorkerCommands.GENERATOR)))
                     .isNotEmpty();
-            assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
+            assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
                     .doesNotExist();
-            workers.start(ManagedWorkers.GENERATOR);
+            workers.start(WorkerCommands.GENERATOR);
             monitor.until("score", workers::isDone);
 
             assertThat(monitor.step()).isEqualTo(STEPS);
-            assertThat(UNetScore.read(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
+            assertThat(UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
                             .dice())
                     .isBetween(0.0, 1.0);
-            for (String role : List.of(EAST, ManagedWorkers.GENERATOR)) {
+            for (String role : List.of(EAST, WorkerCommands.GENERATOR)) {
                 assertThat(monitor.count(role, "replayed=0"))
                         .as("SIGTERM saved all of " + role)
                         .isEqualTo(2);
             }
-            assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("network.safetensors"))
+            assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("network.safetensors"))
                     .exists();
         }
     }
@@ -87,7 +87,7 @@ class FourProcessesIT {
     }
 
     private static void servesHealthAndMetrics(ManagedWorkers workers, WorkerMonitor monitor) {
-        for (String role : List.of(ManagedWorkers.GENERATOR, "site-west", ManagedWorkers.SEGMENTER)) {
+        for (String role : List.of(WorkerCommands.GENERATOR, "site-west", WorkerCommands.SEGMENTER)) {
             monitor.until(
                     "health of " + role,
                     () -> workers.endpoint(role).isPresent()
@@ -97,9 +97,9 @@ class FourProcessesIT {
                     .contains("\"broker\":{\"name\":\"asyndgan\",\"status\":\"UP\"")
                     .contains("\"registry\":{\"name\":\"asyndgan\",\"status\":\"UP\"");
         }
-        assertThat(monitor.get(ManagedWorkers.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
+        assertThat(monitor.get(WorkerCommands.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
         assertThat(monitor.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
-        monitor.until("the trainer's wait", () -> monitor.get(ManagedWorkers.SEGMENTER, "/health")
+        monitor.until("the trainer's wait", () -> monitor.get(WorkerCommands.SEGMENTER, "/health")
                 .contains("synthetic data set"));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.localstack.LocalStack;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaOutageIT {
 
     private static final long STEPS = 100;
-    private static final List<String> ROLES = List.of(ManagedWorkers.GENERATOR, "site-east", "site-west");
+    private static final List<String> ROLES = List.of(WorkerCommands.GENERATOR, "site-east", "site-west");
 
     @TempDir
     Path root;
@@ -41,7 +41,7 @@ class KafkaOutageIT {
             monitor.until("a worker that waits at its start", () -> monitor.count("site-west", "Waits ") > 0);
             untilEachLogs(monitor, "Unreachable endpoint=broker");
             untilEachLogs(monitor, "Unreachable endpoint=registry");
-            assertThat(monitor.get(ManagedWorkers.GENERATOR, "/health"))
+            assertThat(monitor.get(WorkerCommands.GENERATOR, "/health"))
                     .startsWith("503 ")
                     .contains("(ADG-101)");
             stack.broker().start();

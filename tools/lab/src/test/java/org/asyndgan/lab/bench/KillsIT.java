@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
@@ -25,15 +25,15 @@ class KillsIT {
     /** Kills in every stage. Each SIGTERM leaves a snapshot, from which the SIGKILL after it recovers. */
     private static final List<Kill> KILLS = List.of(
             Kill.sigterm("site-west", Phase.DENOISER, 1),
-            Kill.sigterm(ManagedWorkers.GENERATOR, Phase.DRAFT, 5),
+            Kill.sigterm(WorkerCommands.GENERATOR, Phase.DRAFT, 5),
             Kill.sigterm("site-east", Phase.DRAFT, 5),
-            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.DRAFT, 20),
+            Kill.sigkill(WorkerCommands.GENERATOR, Phase.DRAFT, 20),
             Kill.sigkill("site-west", Phase.DRAFT, 20),
-            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
+            Kill.sigkill(WorkerCommands.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
             Kill.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 20),
             Kill.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 20),
-            Kill.sigterm(ManagedWorkers.SEGMENTER, Phase.UNET, 1),
-            Kill.sigkill(ManagedWorkers.SEGMENTER, Phase.UNET, 100));
+            Kill.sigterm(WorkerCommands.SEGMENTER, Phase.UNET, 1),
+            Kill.sigkill(WorkerCommands.SEGMENTER, Phase.UNET, 100));
 
     @TempDir
     Path root;

@@ -7,7 +7,6 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import org.asyndgan.cli.Asyndgan;
-import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.link.JournalReader;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.cli.run.ManagedWorkers;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
@@ -24,9 +24,9 @@ class TorchKillsIT {
     /** With both sites down the run cannot end before one of them has recovered. */
     private static final List<Kill> KILLS = List.of(
             Kill.sigkill("site-west", Phase.DENOISER, 1),
-            Kill.sigterm(ManagedWorkers.GENERATOR, Phase.DRAFT, 5),
-            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.DRAFT, 15),
-            Kill.sigkill(ManagedWorkers.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
+            Kill.sigterm(WorkerCommands.GENERATOR, Phase.DRAFT, 5),
+            Kill.sigkill(WorkerCommands.GENERATOR, Phase.DRAFT, 15),
+            Kill.sigkill(WorkerCommands.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
             Kill.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 25),
             Kill.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 25));
 

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.run.ManagedWorkers;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.RunEvent;

@@ -17,7 +17,6 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.CrossValidation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;

@@ -1,4 +1,4 @@
-package org.asyndgan.segmentation.algorithm;
+package org.asyndgan.lab.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -11,6 +11,8 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.junit.jupiter.api.Test;
 
 class FederatedTrainingTest {

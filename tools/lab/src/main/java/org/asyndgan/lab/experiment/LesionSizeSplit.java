@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.dataset;
+package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,10 +9,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.SkippedFiles;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.volume.Plane;
 
 /** Divides the training patients of a data set into equal sites by lesion size, as the paper does with BraTS. */
-public final class LesionSizeSplit {
+final class LesionSizeSplit {
 
     private LesionSizeSplit() {}
 
@@ -22,7 +29,7 @@ public final class LesionSizeSplit {
      * @param target the label values that count as lesion; empty for all except 0
      * @throws IllegalArgumentException if a site would have no patient or no lesion, or the sites' labels are defined differently
      */
-    public static DatasetFolder of(DatasetFolder folder, int count, List<Integer> target) {
+    static DatasetFolder of(DatasetFolder folder, int count, List<Integer> target) {
         Map<String, Patient> patients = new TreeMap<>();
         List<SiteFolder> sites = new ArrayList<>();
         for (SiteFolder site : folder.sites()) {

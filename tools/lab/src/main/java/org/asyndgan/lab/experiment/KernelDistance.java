@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.metric;
+package org.asyndgan.lab.experiment;
 
 import java.util.List;
 
@@ -8,12 +8,12 @@ import java.util.List;
  *
  * <p>Features are standardised by the mean and standard deviation of the first set.
  */
-public final class KernelDistance {
+final class KernelDistance {
 
     private KernelDistance() {}
 
     /** Computes the distance between two sets of at least two feature vectors, all of the same length. */
-    public static double of(List<double[]> real, List<double[]> synthetic) {
+    static double of(List<double[]> real, List<double[]> synthetic) {
         if (real.size() < 2 || synthetic.size() < 2) {
             throw new IllegalArgumentException(
                     "A kernel distance needs two images on each side, not " + real.size() + " and " + synthetic.size());

@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.metric;
+package org.asyndgan.lab.experiment;
 
 import java.util.Arrays;
 import java.util.List;
@@ -16,9 +16,9 @@ import org.asyndgan.imaging.image.LabelMap;
  *
  * <p>Immutable and thread-safe.
  */
-public final class RandomFeatures {
+final class RandomFeatures {
 
-    public static final int COUNT = 48;
+    static final int COUNT = 48;
 
     private static final int FIRST = 16;
     private static final int SECOND = 32;
@@ -31,7 +31,7 @@ public final class RandomFeatures {
     private final float[] second;
 
     /** Creates the filters for C image channels and K classes, including the background. */
-    public RandomFeatures(int imageChannels, int classes) {
+    RandomFeatures(int imageChannels, int classes) {
         this.channels = imageChannels + classes - 1;
         this.first = filters("first", FIRST, channels * FIRST_KERNEL * FIRST_KERNEL);
         this.second = filters("second", SECOND, FIRST * SECOND_KERNEL * SECOND_KERNEL);
@@ -58,7 +58,7 @@ public final class RandomFeatures {
      * @param image in [-1, 1], shape [C, H, W]; below 10 pixels per side the second layer's features are 0
      * @return {@link #COUNT} numbers, each at least 0
      */
-    public double[] of(FloatTensor image, LabelMap labels) {
+    double[] of(FloatTensor image, LabelMap labels) {
         int height = image.dim(1);
         int width = image.dim(2);
         float[] maps = convolved(input(image, labels), channels, height, width, first, FIRST, FIRST_KERNEL);

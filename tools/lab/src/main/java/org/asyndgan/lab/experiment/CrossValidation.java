@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.dataset;
+package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -6,13 +6,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.HeldOut;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 
 /**
  * Divides the patients of a data set into folds, stratified by site. The folds depend only on the patients' ids.
  *
  * <p>Every training or test patient is tested in exactly one fold. A site without training cases is never trained on.
  */
-public final class CrossValidation {
+final class CrossValidation {
 
     private CrossValidation() {}
 
@@ -21,7 +26,7 @@ public final class CrossValidation {
      *
      * @throws IllegalArgumentException if a fold would have no test patient, or leave a site without training patients
      */
-    public static List<DatasetFolder> folds(DatasetFolder data, int count) {
+    static List<DatasetFolder> folds(DatasetFolder data, int count) {
         int patients =
                 data.sites().stream().mapToInt(site -> patients(site).size()).sum();
         if (count < 2 || count > patients) {

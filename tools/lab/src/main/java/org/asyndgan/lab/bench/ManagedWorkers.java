@@ -1,4 +1,4 @@
-package org.asyndgan.cli.run;
+package org.asyndgan.lab.bench;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -12,6 +12,9 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.Scoring;
+import org.asyndgan.cli.run.Launcher;
+import org.asyndgan.cli.run.WorkerCommands;
+import org.asyndgan.cli.run.WorkerProcess;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -23,10 +26,7 @@ import org.asyndgan.protocol.RunSettings;
  * Manages the workers of one run as child processes, which the caller starts and stops by role. The generator gets the
  * run file; every other worker gets only its own settings. Not thread-safe.
  */
-public final class ManagedWorkers implements AutoCloseable {
-
-    public static final String GENERATOR = "generator";
-    public static final String SEGMENTER = "segmenter";
+final class ManagedWorkers implements AutoCloseable {
 
     private static final Duration TIME_TO_STOP = Duration.ofSeconds(60);
 
@@ -44,7 +44,7 @@ public final class ManagedWorkers implements AutoCloseable {
      * @param run settings that include the labels and channels of the data
      * @param properties worker properties by full name
      */
-    public ManagedWorkers(
+    ManagedWorkers(
             LocalStack stack,
             RunSettings run,
             Path data,
@@ -63,25 +63,25 @@ public final class ManagedWorkers implements AutoCloseable {
     }
 
     /** The roles: {@code generator}, {@code site-NAME} for each site, and {@code segmenter}. */
-    public Set<String> roles() {
+    Set<String> roles() {
         return commands.keySet();
     }
 
-    public LinkSettings link() {
+    LinkSettings link() {
         return link;
     }
 
     /** Opens a reader of the workers' events from the start of the run. The caller must close it. */
-    public RunTail<RunEvent> events() {
+    RunTail<RunEvent> events() {
         return RunTail.events(link, run, data.siteIds());
     }
 
-    public void startAll() {
+    void startAll() {
         roles().forEach(this::start);
     }
 
     /** Starts a worker. Throws {@link IllegalStateException} if it is already running. */
-    public void start(String role) {
+    void start(String role) {
         if (isAlive(role)) {
             throw new IllegalStateException("The " + role + " is already running; stop it before starting it again");
         }
@@ -89,32 +89,32 @@ public final class ManagedWorkers implements AutoCloseable {
     }
 
     /** Sends SIGKILL and waits for the process to exit. */
-    public void kill(String role) {
+    void kill(String role) {
         started.get(role).kill();
     }
 
     /** Sends SIGTERM, waits for the process to exit and returns the exit code. */
-    public int stop(String role) {
+    int stop(String role) {
         started.get(role).requestStop();
         started.get(role).awaitExit(TIME_TO_STOP);
         return started.get(role).exitCode();
     }
 
     /** Returns the address of a worker's {@code /health} and {@code /prometheus}; empty until it is serving. */
-    public Optional<URI> endpoint(String role) {
+    Optional<URI> endpoint(String role) {
         return started.get(role).endpoint();
     }
 
-    public long pid(String role) {
+    long pid(String role) {
         return started.get(role).pid();
     }
 
-    public boolean isAlive(String role) {
+    boolean isAlive(String role) {
         return started.containsKey(role) && started.get(role).isAlive();
     }
 
     /** Whether all workers have exited with code 0. */
-    public boolean isDone() {
+    boolean isDone() {
         return roles().stream().allMatch(this::isDone);
     }
 
@@ -123,7 +123,7 @@ public final class ManagedWorkers implements AutoCloseable {
     }
 
     /** Fails with ADG-704 if any worker has failed. */
-    public void requireHealthy() {
+    void requireHealthy() {
         started.values().forEach(WorkerProcess::requireHealthy);
     }
 

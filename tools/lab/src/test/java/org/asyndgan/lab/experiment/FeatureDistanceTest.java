@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.metric;
+package org.asyndgan.lab.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,14 +1,22 @@
-package org.asyndgan.segmentation.algorithm;
+package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
 
 /**
  * Trains a run's U-Net by federated averaging (FedAvg, McMahan et al. 2017), in one process.
@@ -18,10 +26,10 @@ import org.asyndgan.protocol.RunSettings;
  * {@link #LOCAL_STEPS} steps, and at the end, the weights are averaged in proportion to the sites' sample counts.
  * Initial weights and model selection are those of any other U-Net of the run. Not thread-safe.
  */
-public final class FederatedTraining implements AutoCloseable {
+final class FederatedTraining implements AutoCloseable {
 
     /** Steps per site and round. */
-    public static final int LOCAL_STEPS = 10;
+    static final int LOCAL_STEPS = 10;
 
     private final SegmentationTraining global;
     private final List<Site> sites = new ArrayList<>();
@@ -30,7 +38,7 @@ public final class FederatedTraining implements AutoCloseable {
     private long step;
 
     /** Opens one U-Net for each site that has training samples, and one for their average. */
-    public FederatedTraining(RunSettings run, SegmentationData data) {
+    FederatedTraining(RunSettings run, SegmentationData data) {
         List<TrainingSample> all = data.training();
         global = new SegmentationTraining(run, data.validation());
         global.learnFrom(all);
@@ -48,14 +56,25 @@ public final class FederatedTraining implements AutoCloseable {
         });
     }
 
-    /** The memory needed for training, excluding the samples. */
-    public static MemoryEstimate memory(RunSettings run, int sites) {
-        MemoryEstimate each = SegmentationTraining.memory(run);
-        return Collections.nCopies(sites, each).stream().reduce(each, MemoryEstimate::plus);
+    /** Fails with ADG-610 if the U-Nets and the real samples do not fit in memory. */
+    static void requireMemory(ExperimentSettings settings) {
+        MemoryEstimate each = SegmentationTraining.memory(settings.run());
+        Collections.nCopies(settings.sites().size(), each).stream().reduce(each, MemoryEstimate::plus)
+                .plusImages(SegmentationData.heapBytes(settings.run(), settings.data().sites(), settings.sites())).require();
+    }
+
+    /** Trains and scores the federated U-Net, as {@link Comparison#score} does the others. */
+    static UNetScore score(RunSettings run, Comparison comparison, ResultFolder folder, LongConsumer steps) {
+        try (var federation = new FederatedTraining(run, comparison.real())) {
+            var losses = comparison.train(TrainingSet.FEDAVG, federation::step, steps);
+            var result = comparison.evaluate(TrainingSet.FEDAVG, federation.global(), losses, federation.exchanged());
+            folder.writeJson(Comparison.UNetResult.file(TrainingSet.FEDAVG, run.seed()), result);
+            return result.score();
+        }
     }
 
     /** Takes one step at the site whose turn it is, and returns its loss. */
-    public double step() {
+    double step() {
         double loss = sites.get((int) (step % sites.size())).training.step();
         step++;
         if (step % ((long) LOCAL_STEPS * sites.size()) == 0 || step == totalSteps) {
@@ -81,12 +100,12 @@ public final class FederatedTraining implements AutoCloseable {
     }
 
     /** The averaged U-Net as of the latest round, for scoring. It is closed with this object. */
-    public SegmentationTraining global() {
+    SegmentationTraining global() {
         return global;
     }
 
     /** Counts the weights exchanged so far, by site name. */
-    public Map<String, ExchangedBytes> exchanged() {
+    Map<String, ExchangedBytes> exchanged() {
         return new TreeMap<>(exchanged);
     }
 
