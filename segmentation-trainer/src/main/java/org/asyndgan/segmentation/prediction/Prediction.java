@@ -244,8 +244,8 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                     "Image " + file + " is " + width + " x " + height + " pixels, but the training images had about "
                             + image.sourceSize()
                             + " pixels on the " + (isWhole ? "longer" : "shorter")
-                            + " side, so its scale is unknown. Add --keep-scale if it"
-                            + " has their magnification, or --resize if it shows the same field at another resolution.");
+                            + " side, so its scale is unknown. Add --scale keep if it"
+                            + " has their magnification, or --scale resize if it shows the same field at another resolution.");
         }
     }
 

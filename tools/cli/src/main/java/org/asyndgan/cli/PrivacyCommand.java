@@ -41,7 +41,7 @@ public final class PrivacyCommand implements Runnable {
                         + " adjacency: a unit's contribution is replaced by zero, and the number of units is public."
                         + " The plan covers one run."
             },
-            footer = "  ./asyndgan privacy plan --images 500 --patients 45 --steps 2000 --epsilon 3")
+            footer = "  ./asyndgan privacy plan --images 500 --patients 45 --steps 2000 --privacy-epsilon 3")
     static final class PlanCommand implements Runnable {
 
         private static final double[] NOISES = {1, 2, 4, 8, 16, 32};
@@ -62,33 +62,33 @@ public final class PrivacyCommand implements Runnable {
         private Long maxImages;
 
         @Option(
-                names = "--batch",
+                names = "--privacy-batch",
                 paramLabel = "B",
                 description =
-                        "Expected number of units sampled per step: the site's --privacy-batch (${DEFAULT-VALUE}).")
+                        "Expected number of units sampled per step (${DEFAULT-VALUE}).")
         private long batch = 8;
 
         @Option(names = "--steps", required = true, paramLabel = "T", description = "Number of discriminator steps.")
         private long steps;
 
-        @Option(names = "--epsilon", required = true, paramLabel = "E", description = "Epsilon of the budget.")
+        @Option(names = "--privacy-epsilon", required = true, paramLabel = "E", description = "Epsilon of the budget.")
         private double epsilon;
 
-        @Option(names = "--delta", paramLabel = "D", description = "Delta of the budget (${DEFAULT-VALUE}).")
+        @Option(names = "--privacy-delta", paramLabel = "D", description = "Delta of the budget (${DEFAULT-VALUE}).")
         private double delta = 1e-5;
 
         @Override
         public void run() {
-            require(images >= 1 && batch >= 1 && steps >= 1, "--images, --batch and --steps must be at least 1");
+            require(images >= 1 && batch >= 1 && steps >= 1, "--images, --privacy-batch and --steps must be at least 1");
             require(patients == null || (patients >= 1 && patients <= images), "--patients must be from 1 to --images");
             require(
                     maxImages == null || (maxImages >= 1 && maxImages <= images),
                     "--max-images must be from 1 to --images");
-            require(epsilon > 0, "--epsilon must be above 0");
-            require(delta >= 1e-9 && delta < 1, "--delta must be from 1e-9 to 1, and well below 1 / (number of units)");
+            require(epsilon > 0, "--privacy-epsilon must be above 0");
+            require(delta >= 1e-9 && delta < 1, "--privacy-delta must be from 1e-9 to 1, and well below 1 / (number of units)");
             require(
                     batch <= (patients == null ? images : patients),
-                    "--batch must not exceed the number of units (images or patients)");
+                    "--privacy-batch must not exceed the number of units (images or patients)");
             PrintWriter out = spec.commandLine().getOut();
             print(out, "image", images);
             if (patients != null) {
@@ -162,7 +162,7 @@ public final class PrivacyCommand implements Runnable {
         private Path folder;
 
         @Option(
-                names = "--delta",
+                names = "--privacy-delta",
                 paramLabel = "D",
                 description = "Delta at which epsilon is reported (${DEFAULT-VALUE}).")
         private double delta = 1e-5;
@@ -176,7 +176,7 @@ public final class PrivacyCommand implements Runnable {
         @Override
         public void run() {
             if (!(delta > 0 && delta < 1)) {
-                throw new ParameterException(spec.commandLine(), "--delta must lie between 0 and 1.");
+                throw new ParameterException(spec.commandLine(), "--privacy-delta must lie between 0 and 1.");
             }
             if (!LedgerState.isIn(folder)) {
                 throw new ParameterException(spec.commandLine(), "There is no ledger in " + folder + ".");

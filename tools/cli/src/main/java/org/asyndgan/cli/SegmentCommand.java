@@ -59,15 +59,10 @@ public final class SegmentCommand implements Callable<Integer> {
     private boolean overwrite;
 
     @Option(
-            names = "--keep-scale",
-            description =
-                    "For --predict: pictures have the magnification of the training pictures, whatever their size.")
-    private boolean keepScale;
-
-    @Option(
-            names = "--resize",
-            description = "For --predict: pictures show the same field as the training pictures, whatever their size.")
-    private boolean resize;
+            names = "--scale", paramLabel = "HOW",
+ description = "For --predict, with pictures of another size than in training: keep if they have the same"
+ + " magnification, or resize if they show the same field.")
+    private Scale scale = Scale.UNKNOWN;
 
     /** Used by {@code train}, which runs the baselines and writes the report itself. */
     @Option(names = "--score-only", hidden = true)
@@ -84,24 +79,19 @@ public final class SegmentCommand implements Callable<Integer> {
                         spec.commandLine(),
                         "--predict requires --weights (a trained network) and --out (a folder for the masks).");
             }
-            if (keepScale && resize) {
-                throw new ParameterException(
-                        spec.commandLine(), "--keep-scale and --resize exclude each other. Remove one.");
-            }
             LogFile.anywhere();
             return predict();
         }
-        if (weights != null || out != null || overwrite || keepScale || resize) {
+        if (weights != null || out != null || overwrite || scale != Scale.UNKNOWN) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--weights, --out, --overwrite, --keep-scale and --resize require --predict. Add --predict DIR, or remove them to train.");
+                    "--weights, --out, --overwrite and --scale require --predict. Add --predict DIR, or remove them to train.");
         }
         return SegmentationTrainer.run(flags.start(), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
     }
 
     private int predict() {
         Path network = RunFolder.find(weights, WorkerCommands.SEGMENTER, SegmentationTrainer.NETWORK_FILE);
-        Scale scale = keepScale ? Scale.KEEP : resize ? Scale.RESIZE : Scale.UNKNOWN;
         try (Screen screen = Screen.open()) {
             screen.stage("Segmenting " + predict + " with " + network + " on " + Engine.describe());
             var outcome = new Prediction(predict, network, out, overwrite, scale)

@@ -252,13 +252,13 @@ class PredictionTest {
 
         save(square(2 * SIDE, 2 * SIDE, false), "a.png");
 
-        assertThat(predict().error()).contains("field.png", "32 pixels", "--keep-scale", "--resize", "ADG-627");
+        assertThat(predict().error()).contains("field.png", "32 pixels", "--scale keep", "--scale resize", "ADG-627");
         assertThat(out).doesNotExist();
 
-        assertThat(predict("--resize").exitCode()).isZero();
+        assertThat(predict("--scale=resize").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isLessThan(0.5);
 
-        assertThat(predict("--keep-scale", "--overwrite").exitCode()).isZero();
+        assertThat(predict("--scale=keep", "--overwrite").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isGreaterThan(0.75);
         List<Double> progress = new ArrayList<>();
         new Prediction(images, weights, out, true, Prediction.Scale.KEEP).run((done, all) -> progress.add(done));

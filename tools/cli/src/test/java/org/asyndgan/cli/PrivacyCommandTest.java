@@ -30,11 +30,11 @@ class PrivacyCommandTest {
                         "500",
                         "--patients",
                         "45",
-                        "--batch",
+                        "--privacy-batch",
                         "8",
                         "--steps",
                         "1000",
-                        "--epsilon",
+                        "--privacy-epsilon",
                         "3"))
                 .isZero();
 
@@ -54,15 +54,15 @@ class PrivacyCommandTest {
                         "500",
                         "--patients",
                         "5",
-                        "--batch",
+                        "--privacy-batch",
                         "8",
                         "--steps",
                         "1000",
-                        "--epsilon",
+                        "--privacy-epsilon",
                         "3"))
                 .isEqualTo(2);
 
-        assertThat(err.toString()).contains("--batch", "number of units");
+        assertThat(err.toString()).contains("--privacy-batch", "number of units");
     }
 
     @Test

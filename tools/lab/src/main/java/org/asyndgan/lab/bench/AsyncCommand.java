@@ -15,6 +15,7 @@ import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
 import picocli.CommandLine.Command;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "async",
         description = "Trains the demo in sync mode, in async mode, with a slow site and with a site that leaves."
                 + " Run flags override the settings of every scenario.",
-        footer = "  ./asyndgan bench async --seeds 1 --scenarios sync,slow")
+        footer = "  ./asyndgan bench async --seeds 1 sync slow")
 final class AsyncCommand implements Callable<Integer> {
 
     private static final int SITES = 4;
@@ -37,7 +38,7 @@ final class AsyncCommand implements Callable<Integer> {
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds, from --seed on (${DEFAULT-VALUE}).")
     private int seeds = 3;
 
-    @Option(names = "--scenarios", paramLabel = "NAME", split = ",", description = "${COMPLETION-CANDIDATES} (all).")
+    @Parameters(paramLabel = "SCENARIO", description = "${COMPLETION-CANDIDATES} (all).")
     private List<Scenario> scenarios = List.of(Scenario.values());
 
     @Option(names = "--steps", paramLabel = "N", description = "Sync steps; async takes N per site (${DEFAULT-VALUE}).")

@@ -49,7 +49,7 @@ public final class SoakCommand implements Callable<Integer> {
     private int kills = 60;
 
     @Option(
-            names = "--steps-per-kill",
+            names = "--steps",
             paramLabel = "N",
             description = "Mean steps between kills (${DEFAULT-VALUE}). Use several thousand to detect memory leaks.")
     private long stepsPerKill = 10;

@@ -1,0 +1,31 @@
+package org.asyndgan.lab.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.lab.experiment.Experiments;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Every flag costs documentation and tests, so adding one is a decision. */
+class FlagCountTest {
+
+    /** A flag that several commands have counts once. Hidden flags count; --help and --version do not. */
+    @Test
+    void allCommandsTogetherHaveAtMost110Flags() {
+        List<String> flags = Stream.of(Asyndgan.commandLine(), Experiments.commandLine(), Bench.commandLine())
+                .flatMap(FlagCountTest::flags).distinct().sorted().toList();
+
+        assertThat(flags).contains("--unguarded", "--folds", "--kills", "--withhold-body").hasSizeLessThanOrEqualTo(110);
+    }
+
+    private static Stream<String> flags(CommandLine command) {
+        Stream<String> own = command.getCommandSpec().options().stream()
+                .filter(option -> !option.usageHelp() && !option.versionHelp())
+                .map(OptionSpec::longestName);
+        return Stream.concat(own, command.getSubcommands().values().stream().flatMap(FlagCountTest::flags));
+    }
+}
