@@ -1,7 +1,6 @@
 package org.asyndgan.segmentation.algorithm;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +27,11 @@ import org.asyndgan.protocol.RunSettings;
  * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
  * @param validationBySite samples for model selection; empty unless a manifest lists some
  * @param examples tiles of the test images, for pictures in reports; scores come from a {@link TestSet}
- * @param trainingHash a hash of the training images; never published
  */
 public record SegmentationData(
         Map<String, List<TrainingSample>> trainingBySite,
         Map<String, List<TrainingSample>> validationBySite,
-        Map<String, List<TrainingSample>> examples,
-        String trainingHash) {
+        Map<String, List<TrainingSample>> examples) {
 
     /** The name of the folder for {@link #cached}, within a command's private folder. */
     public static final String CACHE_FOLDER = "image-cache";
@@ -80,14 +77,12 @@ public record SegmentationData(
         Map<String, List<TrainingSample>> training = new TreeMap<>();
         Map<String, List<TrainingSample>> examples = new TreeMap<>();
         Map<String, List<TrainingSample>> validation = new TreeMap<>();
-        List<String> hashes = new ArrayList<>();
         for (SiteFolder site : sites) {
             SiteDataset data = loader.apply(used(site, toTrainOn));
             validation.put(site.name(), data.validationSamples());
             examples.put(site.name(), data.testSamples());
             if (data.trainSize() > 0) {
                 training.put(site.name(), windows(run, data));
-                hashes.add(data.fingerprint());
             }
         }
         validation.values().removeIf(List::isEmpty);
@@ -99,7 +94,7 @@ public record SegmentationData(
                             + " contain only background and cannot be scored. At least one must contain foreground."
                             + " Change the split or, in a cross-validation, use fewer --folds.");
         }
-        return new SegmentationData(training, validation, examples, Integer.toHexString(hashes.hashCode()));
+        return new SegmentationData(training, validation, examples);
     }
 
     private static SiteFolder used(SiteFolder site, Collection<String> toTrainOn) {

@@ -143,11 +143,6 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
             this.label = label;
         }
 
-        /** The name of its training sets, without that of a site. */
-        public String prefix() {
-            return prefix;
-        }
-
         /** What reports call its training sets. */
         public String label() {
             return label;

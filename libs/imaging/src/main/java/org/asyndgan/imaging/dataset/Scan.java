@@ -232,15 +232,6 @@ public final class Scan {
         return volume.isEmpty() && pictures.stream().allMatch(BlankPicture::isBlank);
     }
 
-    /** The raw slices of a volume's channel, by its position among {@link #channelNames}. */
-    public float[][] voxels(int position) {
-        int number = channelNumbers().get(position);
-        int index = files.files().size() > 1
-                ? files.files().headMap(number).size()
-                : number - files.files().firstKey();
-        return volume.orElseThrow().channels().get(index);
-    }
-
     /** The number of each channel, in the order of {@link #channelNames}. */
     public List<Integer> channelNumbers() {
         return List.copyOf(channels.keySet());

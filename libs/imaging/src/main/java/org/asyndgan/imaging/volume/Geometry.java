@@ -297,11 +297,6 @@ final class Geometry {
         return new AxisOrder(new int[] {rows, columns, sliceAxis}, new boolean[] {turned < 0, turned > 0, isReversed});
     }
 
-    /** Whether moving each voxel axis to its nearest anatomical axis gives this order for the plane. */
-    boolean reorientsTo(AxisOrder order, Plane plane) {
-        return order.then(body()).then(plane.body().inverse()).isIdentity();
-    }
-
     private AxisOrder body() {
         return AxisOrder.nearest(axes, BODY);
     }

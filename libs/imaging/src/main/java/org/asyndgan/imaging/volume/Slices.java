@@ -63,22 +63,6 @@ public final class Slices {
         add(first, volumes, AxisOrder.IDENTITY);
     }
 
-    private Slices(Slices source, Plane plane) {
-        this.first = source.first;
-        this.grid = Geometry.ofPlane(
-                plane,
-                new int[] {source.width(), source.height(), source.count()},
-                source.columnSpacing(),
-                source.rowSpacing(),
-                source.sliceSpacing());
-        this.isPlaced = true;
-        this.keepsHeader = false;
-        this.acquisitionAxis = 2;
-        this.plane = plane;
-        this.order = AxisOrder.IDENTITY;
-        channels.addAll(source.channels);
-    }
-
     /**
      * Reads the image files of one case. CT padding becomes NaN, and MONOCHROME1 values are negated.
      *
@@ -344,11 +328,6 @@ public final class Slices {
                     + " one binary volume per organ, or use a volume with a value per class instead of the folder");
         }
         return voxels;
-    }
-
-    /** Returns the slices for export: moved into the plane if nnU-Net, which reorients volumes, would cut them differently. */
-    public Slices placedIn(Plane run) {
-        return grid.reorientsTo(order, run) ? this : new Slices(this, run);
     }
 
     /**

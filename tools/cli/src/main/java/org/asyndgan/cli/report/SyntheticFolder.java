@@ -32,7 +32,6 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.MaskFolder;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -270,7 +269,7 @@ public record SyntheticFolder(Path path) {
             int cases = masks.isPresent()
                     ? writeOnGrids(writer, whole(samples), run, masks.get())
                     : writeCases(writer, cases(samples, run), run);
-            describe(partial, run, cases, /* hasIgnored= */ false);
+            describe(partial, run, cases);
             new SyntheticFolder(partial).writeSamples(samples.samples(), run);
             Files.writeString(
                     partial.resolve(CARD_FILE),
@@ -399,7 +398,7 @@ public record SyntheticFolder(Path path) {
     }
 
     /** Writes {@code dataset.json}. nnU-Net normalises a channel alike in all cases if it is named CT. */
-    static void describe(Path folder, RunSettings run, int trainingCases, boolean hasIgnored) throws IOException {
+    private static void describe(Path folder, RunSettings run, int trainingCases) throws IOException {
         Map<Integer, String> channels = new TreeMap<>();
         for (Modality channel : run.image().modalities()) {
             String name = channel.name().equalsIgnoreCase("CT")
@@ -410,11 +409,7 @@ public record SyntheticFolder(Path path) {
             channels.put(channels.size(), isCt && run.dataset().hasVolumes() ? "CT" : name);
         }
         NnUNetLabels labels = NnUNetLabels.of(run);
-        Map<String, List<Integer>> values = new LinkedHashMap<>(labels.labels());
-        if (hasIgnored) {
-            values.put(LabelMapping.IGNORE, List.of(run.image().labels().size()));
-        }
-        new DatasetJson(channels, values).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
+        new DatasetJson(channels, labels.labels()).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
     }
 
     /** Fails with ADG-712 unless the folder is missing or empty. */

@@ -37,7 +37,7 @@ class FederatedTrainingTest {
     void dividesTheStepsAndAveragesBySampleCountAfterTenPerSiteAndAfterTheLast() {
         var sites = Map.of("a", List.of(sample(3)), "b", Collections.nCopies(3, sample(5)));
         try (var federation = new FederatedTraining(
-                        RUN.with("segmentation.steps", 24), new SegmentationData(sites, Map.of(), Map.of(), ""));
+                        RUN.with("segmentation.steps", 24), new SegmentationData(sites, Map.of(), Map.of()));
                 var a = new SegmentationTraining(RUN, List.of());
                 var b = new SegmentationTraining(RUN, List.of())) {
             a.learnFrom(sites.get("a"));
@@ -68,7 +68,7 @@ class FederatedTrainingTest {
         RunSettings run = RUN.with(Map.of("segmentation.steps", 60, "segmentation.augmentation", "strong"));
         List<TrainingSample> samples = List.of(sample(3), sample(5));
         try (var federation = new FederatedTraining(
-                        run, new SegmentationData(Map.of("a", samples), Map.of("a", samples), Map.of(), ""));
+                        run, new SegmentationData(Map.of("a", samples), Map.of("a", samples), Map.of()));
                 var alone = new SegmentationTraining(run, samples)) {
             alone.learnFrom(samples);
 
