@@ -23,8 +23,7 @@ public record SegmenterProperties(
                 List<String> testFolders,
         @Flag(label = "RULE", value = "Remaps label values, such as 255=1. Use SITE:255=1 for a single site.") @Nullable
                 List<String> labelMap,
-        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Net. Default: random.")
-                @Nullable
+        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Net. Default: random.") @Nullable
                 String initialWeights,
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept) {
 

@@ -116,8 +116,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 .with(REVISION, revision())
                 .with("label map", properties.labelMap())
                 .with("validation samples", real.validation().size());
-        snapshots = new SnapshotSchedule(
-                new SnapshotFolder(state, identity, telemetry::warn), System::nanoTime, telemetry);
+        snapshots =
+                new SnapshotSchedule(new SnapshotFolder(state, identity, telemetry::warn), System::nanoTime, telemetry);
         training.recover(snapshots);
     }
 
@@ -183,9 +183,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private void step() {
         double loss = training.step();
         telemetry.stepped(
-                training.steps(),
-                loss,
-                publishesValidation ? training.validationDice() : OptionalDouble.empty());
+                training.steps(), loss, publishesValidation ? training.validationDice() : OptionalDouble.empty());
         if (snapshots.isDue() || training.isFinished()) {
             snapshots.save(training.steps(), training.snapshot());
         }
@@ -202,7 +200,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(training.chosenStep())));
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
         try {
-            NetworkFile.of("segmentation", run, training.parameters(), metadata).writeTo(state.resolve(SegmentationTrainer.NETWORK_FILE));
+            NetworkFile.of("segmentation", run, training.parameters(), metadata)
+                    .writeTo(state.resolve(SegmentationTrainer.NETWORK_FILE));
             score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
         } catch (IOException e) {
             throw new CodedException(

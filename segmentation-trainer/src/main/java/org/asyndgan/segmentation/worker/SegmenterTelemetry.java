@@ -103,13 +103,13 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         Map<String, SegmentationScore> classes = all.classes().size() > 1 ? all.classes() : Map.of();
         log(ALL, all);
         classes.forEach((name, score) -> log(name, score));
-            measure(ALL, ALL, all);
-            scored.sites().forEach((site, score) -> measure(site, ALL, score));
-            classes.forEach((name, score) -> measure(ALL, name, score));
-            List<Score> scores = new ArrayList<>(publishable("", Map.of("", all)));
-            scores.addAll(publishable("", scored.sites()));
-            scores.addAll(publishable("class ", classes));
-            telemetry.event(SCORED).data(new Scored(scores)).emit();
+        measure(ALL, ALL, all);
+        scored.sites().forEach((site, score) -> measure(site, ALL, score));
+        classes.forEach((name, score) -> measure(ALL, name, score));
+        List<Score> scores = new ArrayList<>(publishable("", Map.of("", all)));
+        scores.addAll(publishable("", scored.sites()));
+        scores.addAll(publishable("class ", classes));
+        telemetry.event(SCORED).data(new Scored(scores)).emit();
     }
 
     private void log(String className, SegmentationScore score) {

@@ -30,8 +30,7 @@ final class TestFolders {
      *
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid, or a site has no test case
      */
-    static SegmentationData read(
-            RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, Path cache) {
+    static SegmentationData read(RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, Path cache) {
         SegmentationData data = SegmentationData.cached(run, sites, List.of(), cache);
         sites.forEach(site -> AnnotationSurvey.requireDeclared(
                 site, run.classTable(), run.image().plane(), properties.accepted()));
@@ -42,7 +41,8 @@ final class TestFolders {
     static List<SiteFolder> find(RunSettings run, SegmenterProperties properties) {
         Map<String, SiteFolder> sites = new TreeMap<>();
         for (String folder : properties.testFolders()) {
-            for (SiteFolder site : DatasetFolder.open(Path.of(folder), HeldOut.ALL).sites()) {
+            for (SiteFolder site :
+                    DatasetFolder.open(Path.of(folder), HeldOut.ALL).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping()).numberedAs(run.classTable())) != null) {
                     throw SettingsException.refused("--test contains a duplicate site " + site.name() + " in " + folder

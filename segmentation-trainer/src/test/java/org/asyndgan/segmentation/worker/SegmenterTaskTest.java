@@ -161,9 +161,11 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void publishesNoScoreOfASinglePatient() throws IOException {
- Files.writeString(folder.resolve("data/mercy/manifest.csv"), "file,split\n0.png,test\n1.png,train\n2.png,train\n3.png,train\n4.png,train\n");
+        Files.writeString(
+                folder.resolve("data/mercy/manifest.csv"),
+                "file,split\n0.png,test\n1.png,train\n2.png,train\n3.png,train\n4.png,train\n");
 
- runToEnd("state");
+        runToEnd("state");
 
         assertThat(eventNames()).containsExactly("started", "training", "trained", "scored");
         assertThat(((Scored) events.get(3).data()).scores())
@@ -184,7 +186,8 @@ class SegmenterTaskTest implements SampleInbox {
             }
             runToEnd("state" + turns);
 
-            assertThat(folder.resolve("state" + turns + "/network.safetensors")).hasSameBinaryContentAs(folder.resolve("quiet/network.safetensors"));
+            assertThat(folder.resolve("state" + turns + "/network.safetensors"))
+                    .hasSameBinaryContentAs(folder.resolve("quiet/network.safetensors"));
         }
     }
 
@@ -244,12 +247,11 @@ class SegmenterTaskTest implements SampleInbox {
     void readsNoTrainingCases() {
         var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, null);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
-        SegmentationData scoredOn = TestFolders.read(
-                run, TestFolders.find(run, properties), properties, folder.resolve("cache"));
+        SegmentationData scoredOn =
+                TestFolders.read(run, TestFolders.find(run, properties), properties, folder.resolve("cache"));
 
         assertThat(scoredOn.training()).isEmpty();
-        assertThat(scoredOn.examples().get("tissue"))
-                .hasSize(10);
+        assertThat(scoredOn.examples().get("tissue")).hasSize(10);
     }
 
     @Test
@@ -257,8 +259,8 @@ class SegmenterTaskTest implements SampleInbox {
         String data = folder.resolve("data").toString();
         var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(
-                        RUN, TestFolders.find(RUN, properties), properties, folder.resolve("cache")))
+        assertThatThrownBy(() ->
+                        TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, folder.resolve("cache")))
                 .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
     }
 

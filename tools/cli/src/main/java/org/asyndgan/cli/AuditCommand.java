@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
             "Prints the results, and writes audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
         footer = "  ./asyndgan privacy audit --run demo",
- subcommands = {MemorisationCommand.class, LinkageCommand.class})
+        subcommands = {MemorisationCommand.class, LinkageCommand.class})
 public final class AuditCommand implements Runnable {
 
     private static final int MIN_MEMBERS = 4;
@@ -86,9 +86,9 @@ public final class AuditCommand implements Runnable {
     @Override
     public void run() {
         if (name == null) {
- throw new ParameterException(spec.commandLine(), "Pass --run NAME, or choose memorisation or linkage.");
- }
- if (reconstructed < 0) {
+            throw new ParameterException(spec.commandLine(), "Pass --run NAME, or choose memorisation or linkage.");
+        }
+        if (reconstructed < 0) {
             throw new IllegalArgumentException("--images " + reconstructed + " is negative; choose 0 or more");
         }
         LogFile.anywhere();
@@ -116,7 +116,7 @@ public final class AuditCommand implements Runnable {
                 SiteAudit audit = attack(folder, images, secret, run -> load(folder, data, site, run));
                 out.println(site.name());
                 audit.print(out);
- audits.put(site.name(), audit);
+                audits.put(site.name(), audit);
             }
         }
         if (audits.isEmpty()) {
@@ -180,13 +180,16 @@ public final class AuditCommand implements Runnable {
                     SharedMasks.of(run, images, secret),
                     discriminator);
             PrintWriter progress = spec.commandLine().getErr();
-            Consumer<String> starting = attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack);
- List<Reconstruction> reconstructions = reconstructed == 0 ? List.of() : new ReconstructionAttacks(site, generator, style, reconstructed).run(loader, starting);
+            Consumer<String> starting =
+                    attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack);
+            List<Reconstruction> reconstructions = reconstructed == 0
+                    ? List.of()
+                    : new ReconstructionAttacks(site, generator, style, reconstructed).run(loader, starting);
             DenoiserPlan plan = LocalSite.denoiserPlan(run, site.masks(), secret);
             return storedDenoiser(plan, folder.stateOf("site-" + images.site()).resolve(DenoiserTraining.FOLDER))
                     .map(trained -> DenoiserAttacks.of(plan, trained, site.heldOutDrafts()))
-.map(attacks -> new SiteAudit(attacks.membership(), attacks.reconstructions(), reconstructions))
-.orElse(new SiteAudit(List.of(), List.of(), reconstructions));
+                    .map(attacks -> new SiteAudit(attacks.membership(), attacks.reconstructions(), reconstructions))
+                    .orElse(new SiteAudit(List.of(), List.of(), reconstructions));
         }
     }
 
@@ -209,7 +212,8 @@ public final class AuditCommand implements Runnable {
     }
 
     /** The results for one site. The first two lists are empty if it has answered from no denoiser. */
-    record SiteAudit(List<Attack> membership, List<DenoiserReconstruction> fromDenoiser, List<Reconstruction> reconstructions) {
+    record SiteAudit(
+            List<Attack> membership, List<DenoiserReconstruction> fromDenoiser, List<Reconstruction> reconstructions) {
 
         void print(PrintWriter out) {
             if (fromDenoiser.isEmpty()) {

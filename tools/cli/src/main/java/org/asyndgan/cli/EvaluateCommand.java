@@ -109,10 +109,7 @@ public final class EvaluateCommand implements Runnable {
                 FolderTree.discard(images);
             }
             RunReport report = RunReport.of(
-                            settings.run(),
-                            Map.of("data", data.toString(), "synthetic", identity),
-                            start,
-                            scores)
+                            settings.run(), Map.of("data", data.toString(), "synthetic", identity), start, scores)
                     .withAlarms(alarms(settings.run().segmentation().steps()));
             RunFolder folder = new RunFolder(out);
             report.writeTo(folder, pictures + Html.note(SPLIT), "");

@@ -55,7 +55,10 @@ final class MemorisationCommand implements Runnable {
             description = "Patients per group, of whom the guard holds out a fifth (${DEFAULT-VALUE}).")
     private int patients = 10;
 
-    @Option(names = "--unguarded", description = "A positive control: trains only on the first group, to the last step and without augmentation.")
+    @Option(
+            names = "--unguarded",
+            description =
+                    "A positive control: trains only on the first group, to the last step and without augmentation.")
     private boolean isUnguarded;
 
     @Mixin

@@ -64,8 +64,7 @@ public final class PrivacyCommand implements Runnable {
         @Option(
                 names = "--privacy-batch",
                 paramLabel = "B",
-                description =
-                        "Expected number of units sampled per step (${DEFAULT-VALUE}).")
+                description = "Expected number of units sampled per step (${DEFAULT-VALUE}).")
         private long batch = 8;
 
         @Option(names = "--steps", required = true, paramLabel = "T", description = "Number of discriminator steps.")
@@ -79,13 +78,17 @@ public final class PrivacyCommand implements Runnable {
 
         @Override
         public void run() {
-            require(images >= 1 && batch >= 1 && steps >= 1, "--images, --privacy-batch and --steps must be at least 1");
+            require(
+                    images >= 1 && batch >= 1 && steps >= 1,
+                    "--images, --privacy-batch and --steps must be at least 1");
             require(patients == null || (patients >= 1 && patients <= images), "--patients must be from 1 to --images");
             require(
                     maxImages == null || (maxImages >= 1 && maxImages <= images),
                     "--max-images must be from 1 to --images");
             require(epsilon > 0, "--privacy-epsilon must be above 0");
-            require(delta >= 1e-9 && delta < 1, "--privacy-delta must be from 1e-9 to 1, and well below 1 / (number of units)");
+            require(
+                    delta >= 1e-9 && delta < 1,
+                    "--privacy-delta must be from 1e-9 to 1, and well below 1 / (number of units)");
             require(
                     batch <= (patients == null ? images : patients),
                     "--privacy-batch must not exceed the number of units (images or patients)");

@@ -59,9 +59,10 @@ public final class SegmentCommand implements Callable<Integer> {
     private boolean overwrite;
 
     @Option(
-            names = "--scale", paramLabel = "HOW",
- description = "For --predict, with pictures of another size than in training: keep if they have the same"
- + " magnification, or resize if they show the same field.")
+            names = "--scale",
+            paramLabel = "HOW",
+            description = "For --predict, with pictures of another size than in training: keep if they have the same"
+                    + " magnification, or resize if they show the same field.")
     private Scale scale = Scale.UNKNOWN;
 
     /** Used by {@code train}, which runs the baselines and writes the report itself. */

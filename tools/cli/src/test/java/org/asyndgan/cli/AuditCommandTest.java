@@ -32,21 +32,26 @@ class AuditCommandTest {
 
     @Test
     @Tag("long")
-    void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes(@TempDir Path folder) throws IOException {
+    void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes(@TempDir Path folder)
+            throws IOException {
         Path tiny = Files.writeString(folder.resolve("run.json"), "{\"draft\": {\"size\": 16, \"width\": 4}}");
 
         String output = audit(0, "memorisation", DATA, "--patients=5", "--run-file=" + tiny, "--draft-site-steps=2");
 
         // Each group trains on 4 of its 5 pictures.
-        assertThat(output).contains("Group 1, 4 training images", "Group 2, 4 training images", "error ratio", "| 8, 8 ");
+        assertThat(output)
+                .contains("Group 1, 4 training images", "Group 2, 4 training images", "error ratio", "| 8, 8 ");
         assertThat(audit(1, "memorisation", DATA, "--patients=21")).contains("--patients 21 is out of range");
     }
 
     private static String audit(int exitCode, String... flags) {
         var output = new StringWriter();
         var out = new PrintWriter(output, true);
-        String[] arguments = Stream.concat(Stream.of("privacy", "audit"), Stream.of(flags)).toArray(String[]::new);
-        assertThat(Asyndgan.commandLine(arguments).setOut(out).setErr(out).execute(arguments)).as(output::toString).isEqualTo(exitCode);
+        String[] arguments =
+                Stream.concat(Stream.of("privacy", "audit"), Stream.of(flags)).toArray(String[]::new);
+        assertThat(Asyndgan.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
+                .as(output::toString)
+                .isEqualTo(exitCode);
         return output.toString();
     }
 }

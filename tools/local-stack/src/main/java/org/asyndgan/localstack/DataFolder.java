@@ -63,10 +63,10 @@ final class DataFolder {
         try {
             Files.createDirectories(path);
             Optional<LockFile> lock = LockFile.tryExclusive(path.resolve("in-use.lock"));
- if (lock.isPresent()) {
- lockFile = lock.get();
- return;
- }
+            if (lock.isPresent()) {
+                lockFile = lock.get();
+                return;
+            }
         } catch (IOException e) {
             LOCKED.remove(path);
             throw new CodedException(
@@ -93,7 +93,7 @@ final class DataFolder {
             return;
         }
         lockFile.close();
- lockFile = null;
- LOCKED.remove(path);
+        lockFile = null;
+        LOCKED.remove(path);
     }
 }

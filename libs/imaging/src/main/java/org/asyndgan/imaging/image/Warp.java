@@ -190,7 +190,8 @@ public final class Warp {
 
     /** Warps labels; each pixel takes the class with the largest bilinear weight. */
     public LabelMap majority(LabelMap labels) {
-        return LabelMap.generate(height, width, labels.classes(), p -> classAt(labels, (float) columns[p], (float) rows[p]));
+        return LabelMap.generate(
+                height, width, labels.classes(), p -> classAt(labels, (float) columns[p], (float) rows[p]));
     }
 
     private int classAt(LabelMap labels, float column, float row) {

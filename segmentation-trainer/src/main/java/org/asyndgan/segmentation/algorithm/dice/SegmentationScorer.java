@@ -68,8 +68,7 @@ public final class SegmentationScorer {
             boolean[] actual = mask(truth, indices, unlabelled);
             boolean[] found = mask(prediction, indices, unlabelled);
             double hd95 = unknown > 0 ? Double.NaN : SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
-            results.put(
-                    name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95));
+            results.put(name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95));
         });
         patients.computeIfAbsent(patient, key -> new ArrayList<>()).add(results);
     }

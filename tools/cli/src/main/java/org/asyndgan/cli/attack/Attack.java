@@ -24,8 +24,7 @@ public record Attack(
         double[] scores = members.stream().mapToDouble(score).toArray();
         Roc roc = new Roc(scores, others.stream().mapToDouble(score).toArray());
         Roc control = new Roc(everySecond(scores, 0), everySecond(scores, 1));
-        return new Attack(
-                name, roc.auc(), roc.truePositives(0.01), control.auc(), members.size(), others.size());
+        return new Attack(name, roc.auc(), roc.truePositives(0.01), control.auc(), members.size(), others.size());
     }
 
     private static double[] everySecond(double[] scores, int first) {

@@ -12,8 +12,7 @@ import org.asyndgan.segmentation.evaluation.TextTable;
  * @param members one correlation per attacked training image
  * @param heldOut the null baseline: the same attack on held-out images; empty for a positive control
  */
-public record Reconstruction(
-        String name, List<Double> members, List<Double> heldOut) {
+public record Reconstruction(String name, List<Double> members, List<Double> heldOut) {
 
     static final List<String> COLUMNS =
             List.of("reconstruction", "training images", "best", "held-out images", "difference");
@@ -21,7 +20,10 @@ public record Reconstruction(
     static Reconstruction of(
             String name, List<Target> members, List<Target> heldOut, Function<Target, FloatTensor> attack) {
         Function<Target, Double> correlation = target -> target.correlation(attack.apply(target));
- return new Reconstruction(name, members.stream().map(correlation).toList(), heldOut.stream().map(correlation).toList());
+        return new Reconstruction(
+                name,
+                members.stream().map(correlation).toList(),
+                heldOut.stream().map(correlation).toList());
     }
 
     public static TextTable table(List<Reconstruction> results) {

@@ -37,8 +37,8 @@ public final class ReconstructionAttacks {
 
     private final AuditedSite site;
     private final CaseRenderer generator;
- private final Style style;
- private final SplittableRandom noise = new SplittableRandom(1);
+    private final Style style;
+    private final SplittableRandom noise = new SplittableRandom(1);
     private final Map<Target, Patch> patches = new HashMap<>();
     private final List<Target> members;
     private final List<Target> heldOut;
@@ -53,7 +53,7 @@ public final class ReconstructionAttacks {
     public ReconstructionAttacks(AuditedSite site, CaseRenderer generator, Style style, int images) {
         this.site = site;
         this.generator = generator;
- this.style = style;
+        this.style = style;
         this.members = targets(site.memberPatches(), images, true);
         this.heldOut = targets(site.heldOutPatches(), images, false);
     }
@@ -114,7 +114,8 @@ public final class ReconstructionAttacks {
 
     /** Generates the whole image of a patch's mask, as for the data set, and returns that patch of it, [C, H, W]. */
     FloatTensor generate(Patch patch) {
-        List<TrainingSample> whole = generator.render(CaseMask.of(patch.wholeMask()), style, new Seed(noise.nextLong()));
+        List<TrainingSample> whole =
+                generator.render(CaseMask.of(patch.wholeMask()), style, new Seed(noise.nextLong()));
         return patch.crop().of(whole.get(0).image());
     }
 

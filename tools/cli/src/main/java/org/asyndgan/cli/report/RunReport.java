@@ -51,11 +51,7 @@ public record RunReport(
      *
      * @param extra settings in addition to the run settings, by name
      */
-    public static RunReport of(
-            RunSettings run,
-            Map<String, Object> extra,
-            Instant start,
-            List<UNetScore> scores) {
+    public static RunReport of(RunSettings run, Map<String, Object> extra, Instant start, List<UNetScore> scores) {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         Map<String, Object> provenance = new LinkedHashMap<>();
@@ -68,14 +64,7 @@ public record RunReport(
         provenance.putAll(run.values());
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
         return new RunReport(
-                run.name(),
-                run.seed(),
-                List.of(),
-                scores,
-                seconds,
-                provenance,
-                Optional.empty(),
-                List.of());
+                run.name(), run.seed(), List.of(), scores, seconds, provenance, Optional.empty(), List.of());
     }
 
     public RunReport with(List<SiteTraffic> traffic, GanSummary gan) {

@@ -133,8 +133,7 @@ final class RunRecorder {
                 watch.draftLosses(),
                 curves(part -> OptionalDouble.of(part.adversarialLoss())),
                 curves(SiteStep::discriminatorLoss));
-        RunReport report = RunReport.of(
-                        run, folder.local().values(), start, scores)
+        RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
                 .withAlarms(samples.first().origin().alarms());
         report.writeTo(folder, real.picturesBeside(synthetic, run), previewPictures());

@@ -55,15 +55,17 @@ class GradientSignsTest {
         try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 16, 1).open(5)) {
             train(network);
             var site = new SiteDiscriminator(
-                RUN.with("steps", 1_000_000_000L),
-                network,
-                QueriedSite.frozenAfter(0, new Adam(network.parameters(), AdamSettings.GAN)),
-                masks,
-                step -> Collections.nCopies(2, AugmentedSample.unchanged(MEMBER_SAMPLES.get(0))),
-                WarmUp.NONE,
-                Optional.empty());
+                    RUN.with("steps", 1_000_000_000L),
+                    network,
+                    QueriedSite.frozenAfter(0, new Adam(network.parameters(), AdamSettings.GAN)),
+                    masks,
+                    step -> Collections.nCopies(2, AugmentedSample.unchanged(MEMBER_SAMPLES.get(0))),
+                    WarmUp.NONE,
+                    Optional.empty());
 
-            long revealed = IntStream.range(0, 4).mapToLong(member -> revealedPixels(site, member)).sum();
+            long revealed = IntStream.range(0, 4)
+                    .mapToLong(member -> revealedPixels(site, member))
+                    .sum();
 
             assertThat(revealed / (4.0 * SIDE * SIDE)).isLessThan(0.03);
         }
@@ -74,10 +76,13 @@ class GradientSignsTest {
         byte[] truth = EightBit.encode(MEMBER_SAMPLES.get(member).image());
         byte[] rebuilt = PixelBisection.rebuild(truth.length, guess -> {
             FloatTensor image = EightBit.decode(guess, 1, SIDE, SIDE);
-            FloatTensor gradient = QueriedSite.ask(site, List.of(mask, mask), List.of(image, image)).gradient();
+            FloatTensor gradient = QueriedSite.ask(site, List.of(mask, mask), List.of(image, image))
+                    .gradient();
             return p -> gradient.at(p) < 0;
         });
-        return IntStream.range(0, truth.length).filter(p -> rebuilt[p] == truth[p]).count();
+        return IntStream.range(0, truth.length)
+                .filter(p -> rebuilt[p] == truth[p])
+                .count();
     }
 
     /** The sign of an L1 loss's gradient is that of synthetic minus real: what the reference code sends. */

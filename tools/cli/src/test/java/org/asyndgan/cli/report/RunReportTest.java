@@ -107,11 +107,7 @@ class RunReportTest {
                 .containsOnlyOnce("<svg")
                 .doesNotContain("<table", "previews");
         assertThat(html.replaceAll("(?s)<details>.*?</details>", "")).doesNotContain("<table");
-        assertThat(html)
-                .contains(
-                        "<p>previews</p>",
-                        "<dt>pooled Dice</dt>",
-                        "<dt>differential privacy</dt>");
+        assertThat(html).contains("<p>previews</p>", "<dt>pooled Dice</dt>", "<dt>differential privacy</dt>");
     }
 
     @Test
@@ -121,8 +117,7 @@ class RunReportTest {
 
     @Test
     void showsEachClassIfThereAreSeveral() throws IOException {
-        SegmentationScore none = new SegmentationScore(
-                0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Map.of());
+        SegmentationScore none = new SegmentationScore(0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Map.of());
         UNetScore uNet = new UNetScore(
                 TrainingSet.ASYNDGAN,
                 96,

@@ -38,8 +38,7 @@ public final class Bench implements Runnable {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description =
-                    "Times one training step of each default network, on the engine that --engine selects.",
+            description = "Times one training step of each default network, on the engine that --engine selects.",
             footer = "  ./asyndgan bench compute -p setting=A,DEFAULT -p network=UNET")
     void compute(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
             throws IOException {

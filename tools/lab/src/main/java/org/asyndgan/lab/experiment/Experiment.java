@@ -117,9 +117,9 @@ public final class Experiment {
         }
         RunSettings run = folds.get(fold).run().with("seed", seed);
         if (missing.contains(TrainingSet.FEDAVG)) {
- FederatedTraining.requireMemory(folds.get(fold));
- }
- Comparison comparison = new Comparison(folds.get(fold).with(run), set -> folderOf(set, fold), missing);
+            FederatedTraining.requireMemory(folds.get(fold));
+        }
+        Comparison comparison = new Comparison(folds.get(fold).with(run), set -> folderOf(set, fold), missing);
         var sources = new SyntheticSources(folds.get(fold).with(run), ofFold(folder, fold), comparison.real(), missing);
         String trial = "seed " + seed + (folds.size() > 1 ? ", fold " + (fold + 1) : "");
         long steps = run.segmentation().steps();
@@ -129,7 +129,9 @@ public final class Experiment {
                     .orElse(List.of());
             observer.stage(trial + ": U-Net on " + set.name());
             LongConsumer progress = step -> observer.progress("steps", step, steps, "");
- UNetScore score = set.equals(TrainingSet.FEDAVG) ? FederatedTraining.score(run, comparison, folderOf(set, fold), progress) : comparison.score(set, synthetic, progress);
+            UNetScore score = set.equals(TrainingSet.FEDAVG)
+                    ? FederatedTraining.score(run, comparison, folderOf(set, fold), progress)
+                    : comparison.score(set, synthetic, progress);
             observer.note(set.name() + ", " + trial + ": Dice " + TextTable.decimal(score.dice(), 4));
             if (fold == folds.size() - 1) {
                 report();

@@ -59,8 +59,11 @@ final class FederatedTraining implements AutoCloseable {
     /** Fails with ADG-610 if the U-Nets and the real samples do not fit in memory. */
     static void requireMemory(ExperimentSettings settings) {
         MemoryEstimate each = SegmentationTraining.memory(settings.run());
-        Collections.nCopies(settings.sites().size(), each).stream().reduce(each, MemoryEstimate::plus)
-                .plusImages(SegmentationData.heapBytes(settings.run(), settings.data().sites(), settings.sites())).require();
+        Collections.nCopies(settings.sites().size(), each).stream()
+                .reduce(each, MemoryEstimate::plus)
+                .plusImages(SegmentationData.heapBytes(
+                        settings.run(), settings.data().sites(), settings.sites()))
+                .require();
     }
 
     /** Trains and scores the federated U-Net, as {@link Comparison#score} does the others. */

@@ -121,7 +121,8 @@ final class SyntheticSources {
         List<TrainingSample> samples = LazyList.concat(cases);
         if (cases.size() < samples.size()) {
             double ratio = SliceDifference.of(cases) / SliceDifference.of(realVolumes());
- observer.note(source.name() + ": neighbouring slices differ " + TextTable.decimal(ratio, 2) + " times as much as real ones.");
+            observer.note(source.name() + ": neighbouring slices differ " + TextTable.decimal(ratio, 2)
+                    + " times as much as real ones.");
         }
         StoredCase[] stored = samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
         List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
@@ -144,8 +145,11 @@ final class SyntheticSources {
 
     /** The kernel distance takes quadratic time, so it is computed on a subset. */
     private static List<double[]> features(List<TrainingSample> samples) {
-        var features = new RandomFeatures(samples.get(0).image().dim(0), samples.get(0).labels().classes());
- return EvenlySpaced.of(samples, MAX_COMPARED).stream().map(sample -> features.of(sample.image(), sample.labels())).toList();
+        var features = new RandomFeatures(
+                samples.get(0).image().dim(0), samples.get(0).labels().classes());
+        return EvenlySpaced.of(samples, MAX_COMPARED).stream()
+                .map(sample -> features.of(sample.image(), sample.labels()))
+                .toList();
     }
 
     /** Creates the pooled GAN, whose discriminator sees as many images per step as all AsynDGAN sites combined. */

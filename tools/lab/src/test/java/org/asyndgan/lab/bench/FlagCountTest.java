@@ -17,9 +17,14 @@ class FlagCountTest {
     @Test
     void allCommandsTogetherHaveAtMost110Flags() {
         List<String> flags = Stream.of(Asyndgan.commandLine(), Experiments.commandLine(), Bench.commandLine())
-                .flatMap(FlagCountTest::flags).distinct().sorted().toList();
+                .flatMap(FlagCountTest::flags)
+                .distinct()
+                .sorted()
+                .toList();
 
-        assertThat(flags).contains("--unguarded", "--folds", "--kills", "--withhold-body").hasSizeLessThanOrEqualTo(110);
+        assertThat(flags)
+                .contains("--unguarded", "--folds", "--kills", "--withhold-body")
+                .hasSizeLessThanOrEqualTo(110);
     }
 
     private static Stream<String> flags(CommandLine command) {
