@@ -19,7 +19,6 @@ import org.asyndgan.cli.attack.MaskMembership;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
 import org.asyndgan.cli.attack.Reconstruction;
 import org.asyndgan.cli.attack.ReconstructionAttacks;
-import org.asyndgan.cli.attack.SiteAudit;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;

@@ -16,7 +16,7 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
         metadata = Map.copyOf(metadata);
     }
 
-    CaseFiles with(Split other) {
+    public CaseFiles with(Split other) {
         return new CaseFiles(scan, label, other, metadata);
     }
 

@@ -15,12 +15,12 @@ import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code asyndgan bench async}: compares the {@linkplain Scenario scenarios} on the demo's data. */
 @Command(
