@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code asyndgan soak}: checks the guarantees of docs/reliability.md with real processes. */
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
             "Exit code 0 means that every phase had a kill, no gradient was lost or applied twice, each run replays bit for bit, and the sync"
                     + " run ends with the same weights as an uninterrupted run."
         },
-        footer = "  ./asyndgan soak --kills 12 --seed 7")
+        footer = "  ./asyndgan soak 12 --seed 7")
 public final class SoakCommand implements Callable<Integer> {
 
     private static final String ROW = "%-12s%8s%12s%8s%12s%8s%n";
@@ -42,9 +43,9 @@ public final class SoakCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command;
 
-    @Option(
-            names = "--kills",
-            paramLabel = "N",
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "KILLS",
             description = "Total number of kills across all modes (${DEFAULT-VALUE}).")
     private int kills = 60;
 

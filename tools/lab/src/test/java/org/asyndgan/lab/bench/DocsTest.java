@@ -66,6 +66,11 @@ class DocsTest {
         }
     }
 
+    /** The changelog also names flags that have been removed. */
+    static Stream<Path> currentPages() {
+        return pages().stream().filter(page -> !page.endsWith("CHANGELOG.md"));
+    }
+
     @ParameterizedTest
     @MethodSource("pages")
     void linksLeadToFilesAndSections(Path page) {
@@ -172,7 +177,7 @@ class DocsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource("currentPages")
     void flagsBelongToSomeCommand(Path page) {
         Set<String> known = new TreeSet<>(FOREIGN_FLAGS);
         Stream.of(product, experiments, bench).forEach(root -> addFlags(root, known));
@@ -191,7 +196,7 @@ class DocsTest {
     void thePatternsFindMatches() {
         assertThat(pages()).hasSizeGreaterThan(10);
         assertThat(TYPES).containsKeys("GeneratorLoop", "SiteGradient");
-        assertThat(command("soak", " --kills 5")).isPresent();
+        assertThat(command("soak", " 5")).isPresent();
         assertThat(command("letter", "")).isEmpty();
         assertThat(leadsSomewhere(ROOT.resolve("README.md"), "docs/nowhere.md")).isFalse();
         assertThat(leadsSomewhere(ROOT.resolve("README.md"), "#nowhere")).isFalse();

@@ -22,9 +22,7 @@ class FlagCountTest {
                 .sorted()
                 .toList();
 
-        assertThat(flags)
-                .contains("--unguarded", "--folds", "--kills", "--withhold-body")
-                .hasSizeLessThanOrEqualTo(110);
+        assertThat(flags).contains("--unguarded", "--folds", "--withhold-body").hasSizeLessThanOrEqualTo(110);
     }
 
     private static Stream<String> flags(CommandLine command) {
