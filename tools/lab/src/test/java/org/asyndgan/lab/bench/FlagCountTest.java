@@ -14,7 +14,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Every flag costs documentation and tests, so adding one is a decision. */
 class FlagCountTest {
 
-    private static final Set<String> OF_EVERY_COMMAND = Set.of("--help", "--help-all", "--version", "--engine", "--device");
+    private static final Set<String> OF_EVERY_COMMAND =
+            Set.of("--help", "--help-all", "--version", "--engine", "--device");
 
     /** Counts the flags that the help lists. One that several commands have counts once. */
     @Test
