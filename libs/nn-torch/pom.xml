@@ -12,6 +12,8 @@
     <!-- libtorch's JavaCPP version, which does not change ND4J's results. -->
     <javacpp.version>1.5.13</javacpp.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
+    <!-- All tests of this optional engine count as long tests. -->
+    <skipTests>true</skipTests>
   </properties>
 
   <dependencies>
@@ -29,6 +31,23 @@
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>release</id>
+      <properties><skipTests>false</skipTests></properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties><skipTests>false</skipTests></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <!-- Overrides -Dgroups=long, because most tests are shared with nn and have no tag. -->
+            <configuration><groups>long | none()</groups></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>torch-gpu</id>
       <dependencies>

@@ -9,7 +9,8 @@
   <description>The asyndgan command: runs the whole pipeline on one machine, or a single worker</description>
 
   <properties>
-    <forkCount>${test.forks}</forkCount>
+    <!-- Few other modules can be built at the same time, so the tests run in two JVMs. -->
+    <forkCount>2</forkCount>
     <dist.name>asyndgan-${project.version}</dist.name>
     <dist.folder>${project.build.directory}/dist/${dist.name}</dist.folder>
   </properties>
@@ -151,6 +152,16 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-test-fixtures</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>../../libs/kafka/src/fixtures/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Writes the class path for ./asyndgan. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
