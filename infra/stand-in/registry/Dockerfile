@@ -7,4 +7,4 @@ ENV QUARKUS_DATASOURCE_JDBC_URL=jdbc:h2:file:/data/registry
 USER registry
 VOLUME ["/data"]
 EXPOSE 8080
-CMD ["/bin/sh", "-c", "exec java -Xmx256m -jar /deployments/*-runner.jar"]
+CMD ["/bin/sh", "-c", "exec java -Xmx256m -XX:TieredStopAtLevel=1 -jar /deployments/*-runner.jar"]

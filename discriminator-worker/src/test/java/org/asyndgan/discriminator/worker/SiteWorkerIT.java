@@ -248,6 +248,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void trainsItsDenoiserFromTheStartIfOtherFilesAreApprovedBeforeItJoins() throws IOException {
         List<String> rows = new ArrayList<>(List.of("file,split"));
         files(folder.resolve("data/images")).forEach(file -> rows.add(file.getFileName() + ",train"));
@@ -281,6 +282,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void resumesWithAnotherThreadCount() {
         RunSettings run = open(RUN);
         try {
@@ -386,6 +388,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void neitherAStricterPolicyNorALostStateFolderWithdrawsTheSite() throws IOException {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
@@ -444,6 +447,7 @@ class SiteWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void givesUpARunWhoseNameAnEarlierRunHadAndServesTheOthers() {
         RunSettings first = open(RUN.with("name", "first"));
         RunSettings reused = open(RUN.with("name", "reused"));

@@ -165,6 +165,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void aSiteWhoseTopicsAreDeletedByHandIsLeftOutOnlyOnRequestAndThenForGood() {
         ScriptedSite gone = new ScriptedSite("gone");
         gone.holdAt = 2;
@@ -251,6 +252,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void aRunWaitsForMostOfItsDataUntilAGeneratorWithMoreThreadsOverrulesThat() {
         for (String name : List.of("north", "south")) {
             ScriptedSite silent = new ScriptedSite(name);
@@ -349,6 +351,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
+    @Tag("long")
     void anErasureRestartsPublishingAndAStopInterruptsItAndLeavesTheRunOpen() {
         site(new ScriptedSite("gone"), Map.of(), Map.of());
         Running site = site(mercy, Map.of(), Map.of());

@@ -24,6 +24,7 @@ import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.generator.worker.GeneratorWorker;
+import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.codec.SchemaRegistry;
 import org.asyndgan.kafka.codec.Topic;
 import org.asyndgan.kafka.codec.Topics;
@@ -62,6 +63,8 @@ class ApprovalIT {
             4,
             "generator.width",
             4,
+            "generator.samples",
+            4,
             "generator.blocks",
             1,
             "discriminator.width",
@@ -75,80 +78,74 @@ class ApprovalIT {
 
     @Test
     void aRunWaitsForApprovalContinuesWithoutADeclinedSiteAndTrainsWithAnApprovedOne() throws IOException {
-        try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
-            link = LinkSettings.plain(
-                    stack.broker().bootstrapServers(), stack.registry().url());
-            Topics topics = link.topics(RUN);
-            RunAdmin.open(link, RUN, List.of(APPROVES, DECLINES, FORBIDS));
-            generator = start(() -> GeneratorWorker.run(arguments(Map.of())));
-            var approves = site(APPROVES, Map.of());
-            var declines = site(DECLINES, Map.of());
-            var forbids = site(FORBIDS, Map.of("asyndgan.site-policy.allow", "steps=1..2"));
+        LocalStack stack = SharedStack.stack();
+        link = LinkSettings.plain(
+                stack.broker().bootstrapServers(), stack.registry().url());
+        Topics topics = link.topics(RUN);
+        RunAdmin.open(link, RUN, List.of(APPROVES, DECLINES, FORBIDS));
+        generator = start(() -> GeneratorWorker.run(arguments(Map.of())));
+        var approves = site(APPROVES, Map.of());
+        var declines = site(DECLINES, Map.of());
+        var forbids = site(FORBIDS, Map.of("asyndgan.site-policy.allow", "steps=1..2"));
 
-            until(() -> centreKnows("mercy awaiting approval")
-                    && centreKnows("st-mary awaiting approval")
-                    && centreKnows("trinity declined.*steps is 3.*ADG-430"));
-            assertThat(forbids.join())
-                    .as("a worker that cannot join its only run")
-                    .isEqualTo(1);
-            assertThat(read(topics.masks(APPROVES))).isEmpty();
-            assertThat(read(topics.sites(APPROVES))).allMatch(SiteManifest::isStateOnly);
+        until(() -> centreKnows("mercy awaiting approval")
+                && centreKnows("st-mary awaiting approval")
+                && centreKnows("trinity declined.*steps is 3.*ADG-430"));
+        assertThat(forbids.join()).as("a worker that cannot join its only run").isEqualTo(1);
+        assertThat(read(topics.masks(APPROVES))).isEmpty();
+        assertThat(read(topics.sites(APPROVES))).allMatch(SiteManifest::isStateOnly);
 
-            String review = runs(0, APPROVES, "show", "pilot");
-            assertThat(review).contains(RUN.toJson(), "site mercy would publish", "##", "pilot.png");
-            Matcher sha256 = Pattern.compile("--sha256 (\\p{XDigit}{64})").matcher(review);
-            assertThat(sha256.find()).isTrue();
-            assertThat(runs(1, APPROVES, "approve", "pilot", "--sha256=" + "0".repeat(64)))
-                    .contains("ADG-436");
-            runs(0, APPROVES, "pause");
-            runs(0, APPROVES, "approve", "pilot", "--sha256=" + sha256.group(1), "--by=Ada");
-            until(() -> centreKnows("mercy paused"));
-            assertThat(read(topics.masks(APPROVES))).isEmpty();
-            runs(0, DECLINES, "pause");
-            until(() -> read(topics.events()).toString().contains("ADG-438"));
-            runs(0, DECLINES, "resume");
-            until(() -> read(topics.events()).toString().contains("text=unstalled"));
-            runs(0, APPROVES, "resume");
-            until(() -> centreKnows("mercy joined"));
-            assertThat(read(topics.journal()))
-                    .as("while st-mary awaits approval")
-                    .isEmpty();
+        String review = runs(0, APPROVES, "show", "pilot");
+        assertThat(review).contains(RUN.toJson(), "site mercy would publish", "##", "pilot.png");
+        Matcher sha256 = Pattern.compile("--sha256 (\\p{XDigit}{64})").matcher(review);
+        assertThat(sha256.find()).isTrue();
+        assertThat(runs(1, APPROVES, "approve", "pilot", "--sha256=" + "0".repeat(64)))
+                .contains("ADG-436");
+        runs(0, APPROVES, "pause");
+        runs(0, APPROVES, "approve", "pilot", "--sha256=" + sha256.group(1), "--by=Ada");
+        until(() -> centreKnows("mercy paused"));
+        assertThat(read(topics.masks(APPROVES))).isEmpty();
+        runs(0, DECLINES, "pause");
+        until(() -> read(topics.events()).toString().contains("ADG-438"));
+        runs(0, DECLINES, "resume");
+        until(() -> read(topics.events()).toString().contains("text=unstalled"));
+        runs(0, APPROVES, "resume");
+        until(() -> centreKnows("mercy joined"));
+        assertThat(read(topics.journal())).as("while st-mary awaits approval").isEmpty();
 
-            runs(0, DECLINES, "decline", "pilot", "--note=no consent");
+        runs(0, DECLINES, "decline", "pilot", "--note=no consent");
 
-            assertThat(List.of(generator.join(), approves.join(), declines.join()))
-                    .containsOnly(0);
-            assertThat(read(topics.journal()))
-                    .flatExtracting(FoldRecord::folds)
-                    .extracting(fold -> fold.batch().site())
-                    .containsExactly(APPROVES, APPROVES, APPROVES);
-            assertThat(centreKnows("st-mary declined")).isTrue();
-            for (SiteId site : List.of(DECLINES, FORBIDS)) {
-                assertThat(read(topics.sites(site))).allMatch(SiteManifest::isStateOnly);
-                assertThat(read(topics.sites(site)).toString()).doesNotContain("consent");
-                assertThat(read(topics.masks(site))).isEmpty();
-                assertThat(read(topics.events(site))).isEmpty();
-            }
-            AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
-            AuditEntry approval = audit.entries().stream()
-                    .filter(entry -> entry.type() == AuditEvent.APPROVED)
-                    .findFirst()
-                    .orElseThrow();
-            assertThat(approval.by()).contains("Ada");
-            assertThat(approval.details()).containsEntry("asyndgan.site.copy-check", "pause");
-            assertThat(audit.history().sent(approval.sha256()))
-                    .isEqualTo(Map.of(
-                            "answers",
-                            "3",
-                            "draftAnswers",
-                            "1",
-                            "masks",
-                            "" + read(topics.masks(APPROVES)).size(),
-                            "events",
-                            "" + read(topics.events(APPROVES)).size()));
-            assertThat(Files.readString(audit.file())).doesNotContain(".png");
-            assertThat(runs(0, APPROVES)).containsPattern("pilot +closed");
+        assertThat(List.of(generator.join(), approves.join(), declines.join())).containsOnly(0);
+        assertThat(read(topics.journal()))
+                .flatExtracting(FoldRecord::folds)
+                .extracting(fold -> fold.batch().site())
+                .containsExactly(APPROVES, APPROVES, APPROVES);
+        assertThat(centreKnows("st-mary declined")).isTrue();
+        for (SiteId site : List.of(DECLINES, FORBIDS)) {
+            assertThat(read(topics.sites(site))).allMatch(SiteManifest::isStateOnly);
+            assertThat(read(topics.sites(site)).toString()).doesNotContain("consent");
+            assertThat(read(topics.masks(site))).isEmpty();
+            assertThat(read(topics.events(site))).isEmpty();
         }
+        AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
+        AuditEntry approval = audit.entries().stream()
+                .filter(entry -> entry.type() == AuditEvent.APPROVED)
+                .findFirst()
+                .orElseThrow();
+        assertThat(approval.by()).contains("Ada");
+        assertThat(approval.details()).containsEntry("asyndgan.site.copy-check", "pause");
+        assertThat(audit.history().sent(approval.sha256()))
+                .isEqualTo(Map.of(
+                        "answers",
+                        "3",
+                        "draftAnswers",
+                        "1",
+                        "masks",
+                        "" + read(topics.masks(APPROVES)).size(),
+                        "events",
+                        "" + read(topics.events(APPROVES)).size()));
+        assertThat(Files.readString(audit.file())).doesNotContain(".png");
+        assertThat(runs(0, APPROVES)).containsPattern("pilot +closed");
     }
 
     /** Whether the generator has published an event that matches "site state reason". */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,6 +15,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.report.NnUNetIntegrity;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -43,43 +43,41 @@ class DatasetCommandIT {
     @Tag("long")
     void exportsThePublishedDataSetAndDoesNotOverwriteIt() throws Exception {
         Path out = folder.resolve("synthetic");
-        try (LocalStack stack = LocalStack.open(Files.createDirectory(folder.resolve("stack")))) {
-            String brokers = "--brokers=" + stack.broker().bootstrapServers();
-            String registry = "--registry=" + stack.registry().url();
-            LinkSettings link = LinkSettings.plain(
-                    stack.broker().bootstrapServers(), stack.registry().url());
-            RunSettings run = RunSettings.DEFAULT.with("name", "tiny").with("image.size", 8);
-            List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
-            RunAdmin.open(link, run, sites);
-            Path scores = folder.resolve("score.json");
-            new UNetScore(TrainingSet.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
-            String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
+        LocalStack stack = SharedStack.stack();
+        String brokers = "--brokers=" + stack.broker().bootstrapServers();
+        String registry = "--registry=" + stack.registry().url();
+        LinkSettings link = LinkSettings.plain(
+                stack.broker().bootstrapServers(), stack.registry().url());
+        RunSettings run = RunSettings.DEFAULT.with("name", "tiny").with("image.size", 8);
+        List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
+        RunAdmin.open(link, run, sites);
+        Path scores = folder.resolve("score.json");
+        new UNetScore(TrainingSet.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
+        String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
 
-            assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
-            assertThat(out).doesNotExist();
+        assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
+        assertThat(out).doesNotExist();
 
-            try (var generator = new GeneratorLink(link, run, sites)) {
-                generator.publishSamples(samples(3));
-            }
-            assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
-            RunAdmin.finish(link, run);
-            assertThat(outputOf(dataset))
-                    .contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
-            assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
-            assertThat(out.resolve("README.md"))
-                    .content()
-                    .contains("run tiny", "400 steps", "of 2 sites", "seed 7", "| this data set | 3 | 0.750 | 2.0 |");
-
-            assertThat(outputOf(dataset)).contains("nothing was changed");
-
-            RunSettings second = run.with("name", "second");
-            RunAdmin.open(link, second, sites);
-            try (var generator = new GeneratorLink(link, second, sites)) {
-                generator.publishSamples(samples(3));
-            }
-            RunAdmin.finish(link, second);
-            assertThat(outputOf(dataset)).contains("ADG-460", "run second");
+        try (var generator = new GeneratorLink(link, run, sites)) {
+            generator.publishSamples(samples(3));
         }
+        assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
+        RunAdmin.finish(link, run);
+        assertThat(outputOf(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
+        assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
+        assertThat(out.resolve("README.md"))
+                .content()
+                .contains("run tiny", "400 steps", "of 2 sites", "seed 7", "| this data set | 3 | 0.750 | 2.0 |");
+
+        assertThat(outputOf(dataset)).contains("nothing was changed");
+
+        RunSettings second = run.with("name", "second");
+        RunAdmin.open(link, second, sites);
+        try (var generator = new GeneratorLink(link, second, sites)) {
+            generator.publishSamples(samples(3));
+        }
+        RunAdmin.finish(link, second);
+        assertThat(outputOf(dataset)).contains("ADG-460", "run second");
     }
 
     private static SegmentationScore score() {

@@ -39,6 +39,7 @@ import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Exports data sets of two sites whose cases are oblong and differ in size. All real pixels are bright. The networks take
  * one step each, so the images are close to the class means, which black padding would darken.
  */
+@Tag("long")
 class FieldOfViewTest {
 
     private static final Map<String, Object> TINY = Map.of(

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
@@ -91,7 +92,7 @@ class LocalRunIT {
     }
 
     @Test
-    void anotherRunBeginsWithExportedWeightsAndReplaysWithoutTheirFile() throws IOException {
+    void anotherRunBeginsWithExportedWeightsIsScoredAndReplaysWithoutTheirFile() throws IOException {
         Path generator = export("generator");
         Path segmenter = export("segmenter");
 
@@ -116,6 +117,8 @@ class LocalRunIT {
         assertThat(NetworkFile.read(again).origin())
                 .extracting(WeightsOrigin::complete, WeightsOrigin::runs, WeightsOrigin::steps)
                 .containsExactly(true, 2, 20L);
+        assertThatAHospitalScoresItAlsoAfterARestart(second);
+
         Files.delete(generator);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
         // The weights of the seed do not lead to the recorded ones.
@@ -123,6 +126,51 @@ class LocalRunIT {
             SafeTensors.write(copy, StateDictionary.of(seeded.parameters()), Map.of());
         }
         TinyTraining.refused("replay", "second", "--runs=" + tiny.runs());
+    }
+
+    @Test
+    void exportsTheAverageWithTheSitesCodes() throws IOException {
+        Path file = folder.resolve("average.safetensors");
+
+        TinyTraining.succeed("export", "--average", "--state=" + first.stateOf("generator"), "--out=" + file);
+
+        assertThat(NetworkFile.read(file).metadata()).containsKeys("site-code.mercy", "site-code.north");
+    }
+
+    private static void assertThatAHospitalScoresItAlsoAfterARestart(RunFolder run) throws IOException {
+        Path state = folder.resolve("state/" + run.run().name() + "/segmenter");
+        try (LocalStack stack = LocalStack.open(run.path())) {
+            String[] segment = {
+                "segment",
+                "--run=" + run.run().name(),
+                "--brokers=" + stack.broker().bootstrapServers(),
+                "--registry=" + stack.registry().url(),
+                "--http-port=0",
+                "--test=" + folder.resolve("data/north"),
+                "--state=" + folder.resolve("state")
+            };
+            TinyTraining.succeed(segment);
+
+            JsonNode scores = scoresIn(state);
+            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("asyndgan");
+            assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(6);
+            assertThat(Files.readString(state.resolve("report.html")))
+                    .contains(">synthetic<")
+                    .doesNotContain("What each site contributed", "{{");
+            assertThat(state.resolve("network.safetensors")).exists();
+
+            Files.delete(state.resolve("report.html"));
+            TinyTraining.succeed(segment);
+
+            assertThat(state.resolve("report.html")).exists();
+            assertThat(scoresIn(state)).isEqualTo(scores);
+        }
+    }
+
+    private static JsonNode scoresIn(Path state) throws IOException {
+        return new ObjectMapper()
+                .readTree(state.resolve("report.json").toFile())
+                .get("scores");
     }
 
     private static String[] resume(String flag) {

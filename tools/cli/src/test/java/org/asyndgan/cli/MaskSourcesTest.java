@@ -24,6 +24,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class MaskSourcesTest {
     }
 
     @Test
+    @Tag("long")
     void aRareClassIsInASmallDataSet() throws IOException {
         write("a", 6, patient -> CYST);
         write("b", 18, patient -> patient < 5 ? TUMOUR : CYST);
@@ -79,6 +81,7 @@ class MaskSourcesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void noMaskHasASizeThatOnlyOnePatientHas(boolean withholdsOrder) throws IOException {
         write("a", 9, patient -> ORGAN);
         size = List.of(32, 24, 8);
@@ -132,6 +135,7 @@ class MaskSourcesTest {
     }
 
     @Test
+    @Tag("long")
     void keepsAClassThatOnlyPartlyLabelledCasesHave() throws IOException {
         write("a", 6, patient -> CYST);
         write("b", 6, patient -> -TUMOUR);

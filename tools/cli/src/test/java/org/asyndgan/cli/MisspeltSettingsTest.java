@@ -17,6 +17,7 @@ import org.asyndgan.runtime.setting.LinkProperties;
 import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.SettingsFile;
 import org.asyndgan.runtime.setting.WorkerArguments;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class MisspeltSettingsTest {
         "ASYNDGAN_PRIVACY_EPSILON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON",
         "ASYNDGAN_SITE_PRIVACY_EPSILLON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON"
     })
+    @Tag("long")
     void inTheEnvironment(String name, String value, String nearest) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

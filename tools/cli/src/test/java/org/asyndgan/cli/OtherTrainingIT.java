@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
@@ -24,7 +25,6 @@ import org.asyndgan.runtime.StateFolder;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,24 +39,18 @@ class OtherTrainingIT {
     private static final RunSettings RUN =
             RunSettings.DEFAULT.with("name", "third").with("image.size", SIDE);
 
-    private static LocalStack stack;
+    private static final LocalStack STACK = SharedStack.stack();
 
     @TempDir
     Path folder;
 
     @BeforeAll
-    static void opensTheRun(@TempDir Path home) {
-        stack = LocalStack.open(home);
+    static void opensTheRun() {
         RunAdmin.open(
                 LinkSettings.plain(
-                        stack.broker().bootstrapServers(), stack.registry().url()),
+                        STACK.broker().bootstrapServers(), STACK.registry().url()),
                 RUN,
                 List.of(new SiteId("mercy")));
-    }
-
-    @AfterAll
-    static void stops() {
-        stack.close();
     }
 
     @BeforeEach
@@ -103,8 +97,8 @@ class OtherTrainingIT {
         String[] arguments = {
             worker,
             "--run=third",
-            "--brokers=" + stack.broker().bootstrapServers(),
-            "--registry=" + stack.registry().url(),
+            "--brokers=" + STACK.broker().bootstrapServers(),
+            "--registry=" + STACK.registry().url(),
             "--state=" + folder.resolve("state")
         };
         PrintStream screen = System.err;

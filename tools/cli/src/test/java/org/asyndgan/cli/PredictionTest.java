@@ -7,8 +7,10 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.UUID;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -58,6 +61,10 @@ class PredictionTest {
     private static final int FROM = 9;
 
     private static final int LENGTH = 14;
+
+    /** Keeps each trained network for later tests with the same settings. */
+    @TempDir
+    private static Path networks;
 
     @TempDir
     private Path folder;
@@ -440,9 +447,16 @@ class PredictionTest {
     }
 
     private void learn(RunSettings run, int margin) throws IOException {
+        Path trained = networks.resolve(UUID.nameUUIDFromBytes((run.toJson() + margin).getBytes(StandardCharsets.UTF_8))
+                .toString());
+        if (Files.exists(trained)) {
+            Files.copy(trained, weights, StandardCopyOption.REPLACE_EXISTING);
+            return;
+        }
         try (var training = new SegmentationTraining(run, List.of())) {
             learn(training, run, margin);
         }
+        Files.copy(weights, trained);
     }
 
     private void learn(SegmentationTraining training, RunSettings run, int margin) throws IOException {

@@ -41,6 +41,7 @@ import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two sites have six volumes each, of 48 x 48 x 8 voxels of 2 x 2 x 3 mm, with a bright lesion in a body. The body is
  * darker at north. A third of the lesions have a core. The draft and the refiner take one step each, so the images are close to each site's class means.
  */
+@Tag("long")
 class SyntheticVolumesTest {
 
     private static final List<Integer> SIZE = List.of(48, 48, 8);

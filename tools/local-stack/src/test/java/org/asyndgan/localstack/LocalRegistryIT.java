@@ -28,6 +28,7 @@ class LocalRegistryIT {
     Path folder;
 
     @Test
+    @Tag("long")
     void keepsSchemasAndItsCompatibilityOverAStopOnTheSameAddress() throws Exception {
         try (var registry = started(folder)) {
             var url = registry.url();

@@ -2,6 +2,7 @@ package org.asyndgan.imaging.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.awt.geom.Point2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,7 +53,9 @@ class BlurredLabelsTest {
                 int line = p / drawnAt;
                 double x = (double) (p % drawnAt) * SIDE / drawnAt;
                 double y = (double) line * SIDE / drawnAt - row;
-                return Math.hypot(x - 24, y) < radius ? first : Math.hypot(x - 70, y) < radius ? right : 0;
+                return Point2D.distance(x, y, 24, 0) < radius
+                        ? first
+                        : Point2D.distance(x, y, 70, 0) < radius ? right : 0;
             });
             int[] label = IntStream.range(0, SIDE * SIDE)
                     .map(p -> Math.round(resized.at(p)))

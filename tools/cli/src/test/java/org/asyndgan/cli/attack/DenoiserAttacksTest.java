@@ -29,9 +29,11 @@ import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SyntheticBatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The attacks get what a real centre gets, detect a denoiser that has memorised, and find nothing in another. */
+@Tag("long")
 class DenoiserAttacksTest {
 
     private static final int SIDE = 16;

@@ -13,8 +13,10 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class MaskMembershipTest {
 
     private static final int SIDE = 48;

@@ -317,6 +317,7 @@ class ComposeStackIT {
     private String run(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("STEPS", Integer.toString(STEPS));
+        builder.environment().put("SAMPLES", "20");
         builder.environment().put("LOG_FORMAT", "text");
         builder.environment().put("SEGMENTATION_STEPS", "10");
         // Ten Java processes start three times on a few cores, and none of them runs for long.

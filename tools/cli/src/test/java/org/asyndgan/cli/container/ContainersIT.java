@@ -3,8 +3,6 @@ package org.asyndgan.cli.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -23,7 +21,10 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.MountableFile;
 
-/** Runs the workers in containers against Kafka and the schema registry, and checks the Prometheus configuration. */
+/**
+ * Trains in containers against Kafka and the schema registry, and checks the Prometheus configuration.
+ * {@link ComposeStackIT} covers the rest of the pipeline.
+ */
 @Tag("long")
 @Tag("container")
 @Testcontainers(disabledWithoutDocker = true)
@@ -53,22 +54,20 @@ class ContainersIT {
             .waitingFor(Wait.forHttp("/apis/ccompat/v7/subjects").withStartupTimeout(TIMEOUT));
 
     @Test
-    void aRunEndsWithAScoredModelAndServesItsMetrics() throws IOException, InterruptedException {
+    void aGeneratorAndASiteFinishARunAndServeMetrics() throws IOException, InterruptedException {
         Images.buildWorker();
         try (GenericContainer<?> generator = worker(
                         "generator",
                         "--sites=a",
-                        "--steps=50",
+                        "--steps=12",
                         "--batch-size=2",
                         "--image-size=16",
                         "--draft-width=4",
                         "--generator-width=4",
                         "--discriminator-width=4",
-                        "--segmentation-steps=5",
-                        "--segmentation-width=4");
+                        "--generator-samples=4");
                 GenericContainer<?> site =
-                        worker("site", "--name=a", "--data=/data", "--approval=DANGEROUSLY_UNCHECKED");
-                GenericContainer<?> segmenter = worker("segment", "--test=/data")) {
+                        worker("site", "--name=a", "--data=/data", "--approval=DANGEROUSLY_UNCHECKED")) {
             generator
                     .withExposedPorts(8080)
                     .waitingFor(Wait.forHttp("/health").forStatusCode(200).withStartupTimeout(TIMEOUT))
@@ -78,18 +77,11 @@ class ContainersIT {
                     .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_sent_bytes_total"));
 
             site.withFileSystemBind(DATA, "/data", BindMode.READ_ONLY).start();
-            segmenter
-                    .withFileSystemBind(DATA, "/data", BindMode.READ_ONLY)
-                    .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(TIMEOUT))
-                    .start();
 
             await().atMost(TIMEOUT).untilAsserted(() -> {
-                assertThat(generator.getLogs()).contains("Finished step=50");
+                assertThat(generator.getLogs()).contains("Finished step=12");
                 assertThat(site.getLogs()).containsPattern("Finished .*site=a");
             });
-            byte[] file = segmenter.copyFileFromContainer("/state/try/segmenter/score.json", InputStream::readAllBytes);
-            JsonNode score = new ObjectMapper().readTree(file);
-            assertThat(score.findValue("dice").asDouble()).isBetween(0.0, 1.0);
         }
     }
 
@@ -136,6 +128,7 @@ class ContainersIT {
                         "ASYNDGAN_HTTP_HOST", "0.0.0.0",
                         "ASYNDGAN_HTTP_PORT", "8080",
                         "ASYNDGAN_THREADS", "1",
+                        "JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1",
                         "OMP_NUM_THREADS", "1"));
     }
 

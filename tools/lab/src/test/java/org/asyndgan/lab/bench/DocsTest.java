@@ -49,9 +49,9 @@ class DocsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Map<String, String> TYPES = types();
 
-    private final CommandLine product = Asyndgan.commandLine();
-    private final CommandLine experiments = Experiments.commandLine();
-    private final CommandLine bench = Bench.commandLine();
+    private static final CommandLine PRODUCT = Asyndgan.commandLine();
+    private static final CommandLine EXPERIMENTS = Experiments.commandLine();
+    private static final CommandLine BENCH = Bench.commandLine();
 
     static List<Path> pages() {
         try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
@@ -165,11 +165,11 @@ class DocsTest {
     /** Resolves a command line to its innermost subcommand. */
     private Optional<CommandLine> command(String name, String rest) {
         Optional<CommandLine> command = name.equals("bench")
-                ? Optional.of(bench)
-                : Optional.ofNullable(product.getSubcommands().get(name))
+                ? Optional.of(BENCH)
+                : Optional.ofNullable(PRODUCT.getSubcommands().get(name))
                         .or(() ->
-                                Optional.ofNullable(experiments.getSubcommands().get(name)))
-                        .or(() -> Optional.ofNullable(bench.getSubcommands().get(name)));
+                                Optional.ofNullable(EXPERIMENTS.getSubcommands().get(name)))
+                        .or(() -> Optional.ofNullable(BENCH.getSubcommands().get(name)));
         for (String word : rest.strip().split("\\s+", -1)) {
             command = command.map(outer -> outer.getSubcommands().getOrDefault(word, outer));
         }
@@ -180,7 +180,7 @@ class DocsTest {
     @MethodSource("currentPages")
     void flagsBelongToSomeCommand(Path page) {
         Set<String> known = new TreeSet<>(FOREIGN_FLAGS);
-        Stream.of(product, experiments, bench).forEach(root -> addFlags(root, known));
+        Stream.of(PRODUCT, EXPERIMENTS, BENCH).forEach(root -> addFlags(root, known));
         List<String> gone = new ArrayList<>();
         for (MatchResult code : all(CODE, CODE_BLOCK.matcher(read(page)).replaceAll(""))) {
             all(FLAG, code.group(1)).stream()

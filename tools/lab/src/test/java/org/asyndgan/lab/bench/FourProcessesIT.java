@@ -11,6 +11,8 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.run.Launcher;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.cli.run.WorkerProcess;
+import org.asyndgan.generator.algorithm.RunAudit;
+import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.segmentation.algorithm.UNetScore;
@@ -18,20 +20,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Generator, two sites and the segmentation trainer as four processes against one broker. */
+/** Generator, two sites and the segmentation trainer as four processes against a broker that restarts. */
 @Tag("long")
 class FourProcessesIT {
 
     private static final String EAST = "site-east";
 
-    private static final long STEPS = 80;
+    private static final long STEPS = 150;
+    private static final List<String> TRAINERS = List.of(WorkerCommands.GENERATOR, EAST, "site-west");
 
     @TempDir
     Path root;
 
     @Test
-    void trainsStopsResumesPublishesAndScores() throws IOException {
-        TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS, Map.of()).with("segmentation.steps", 10);
+    void trainsThroughStopsAndAnOutageThenPublishesAndScores() throws IOException {
+        TinyRun run = TinyRun.of(
+                        root, "four", FoldMode.SYNC, STEPS, Map.of("asyndgan.link.kafka.delivery.timeout.ms", "16000"))
+                .with("segmentation.steps", 10);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
                 WorkerMonitor monitor = new WorkerMonitor(workers, run.folder())) {
@@ -54,20 +59,48 @@ class FourProcessesIT {
             assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
                     .doesNotExist();
             workers.start(WorkerCommands.GENERATOR);
-            monitor.until("score", workers::isDone);
-
-            assertThat(monitor.step()).isEqualTo(STEPS);
-            assertThat(UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
-                            .dice())
-                    .isBetween(0.0, 1.0);
+            monitor.until("the generator's recovery", () -> monitor.count(WorkerCommands.GENERATOR, "replayed=") == 2);
             for (String role : List.of(EAST, WorkerCommands.GENERATOR)) {
                 assertThat(monitor.count(role, "replayed=0"))
                         .as("SIGTERM saved all of " + role)
                         .isEqualTo(2);
             }
+
+            monitor.untilStep(monitor.step() + 5);
+            waitsDuringAnOutage(stack, workers, monitor);
+            monitor.until("score", workers::isDone);
+
+            assertThat(TRAINERS).allMatch(role -> monitor.count(role, "Unreachable endpoint=broker") == 1);
+            try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
+                assertThat(RunAudit.of(run.settings(), log))
+                        .extracting(RunAudit::steps, RunAudit::folds, RunAudit::lost, RunAudit::foldedTwice)
+                        .containsExactly(STEPS, 2 * STEPS, 0L, 0L);
+            }
+            assertThat(UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
+                            .dice())
+                    .isBetween(0.0, 1.0);
             assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("network.safetensors"))
                     .exists();
         }
+    }
+
+    private static void waitsDuringAnOutage(LocalStack stack, ManagedWorkers workers, WorkerMonitor monitor) {
+        stack.broker().stop();
+        stack.registry().stop();
+        workers.kill("site-west");
+        int waits = monitor.count("site-west", "Waits ");
+        workers.start("site-west");
+
+        monitor.until("a worker that waits at its start", () -> monitor.count("site-west", "Waits ") > waits);
+        for (String line : List.of("Unreachable endpoint=broker", "Unreachable endpoint=registry")) {
+            monitor.until(line, () -> TRAINERS.stream().allMatch(role -> monitor.count(role, line) > 0));
+        }
+        assertThat(monitor.get(WorkerCommands.GENERATOR, "/health"))
+                .startsWith("503 ")
+                .contains("(ADG-101)");
+
+        stack.broker().start();
+        stack.registry().start();
     }
 
     private void refusesAGeneratorWithAnotherSeed(LocalStack stack, RunFolder folder, WorkerMonitor monitor) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.run.WorkerCommands;
+import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
@@ -41,19 +42,18 @@ class KillsIT {
     @Test
     void everyGradientIsFoldedOnceAndTheWeightsMatchAnUninterruptedRun() throws IOException {
         TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS, Map.of()).with("draft.steps", DRAFT_STEPS);
-        try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
-            TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());
-            TrialResult quiet = Trial.run(stack, run.with("name", "quiet"), List.of(), new StopSignal());
+        LocalStack stack = SharedStack.stack();
+        TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());
+        TrialResult quiet = Trial.run(stack, run.with("name", "quiet"), List.of(), new StopSignal());
 
-            assertThat(List.of(quiet, killed)).allMatch(TrialResult::hasPassed);
-            assertThat(killed.audit().folds()).isEqualTo(2 * STEPS);
-            assertThat(Files.readString(run.folder().log("site-west")))
-                    .as("the denoiser's training was interrupted")
-                    .containsSubsequence(Trial.TRAINING + "1 ", "Stopped", " used=1 ")
-                    .containsOnlyOnce(Trial.TRAINING + "1 ");
-            assertThat(killed.recoveries()).isPositive();
-            assertThat(killed.replayed()).isPositive();
-            assertThat(killed.hashes()).isEqualTo(quiet.hashes());
-        }
+        assertThat(List.of(quiet, killed)).allMatch(TrialResult::hasPassed);
+        assertThat(killed.audit().folds()).isEqualTo(2 * STEPS);
+        assertThat(Files.readString(run.folder().log("site-west")))
+                .as("the denoiser's training was interrupted")
+                .containsSubsequence(Trial.TRAINING + "1 ", "Stopped", " used=1 ")
+                .containsOnlyOnce(Trial.TRAINING + "1 ");
+        assertThat(killed.recoveries()).isPositive();
+        assertThat(killed.replayed()).isPositive();
+        assertThat(killed.hashes()).isEqualTo(quiet.hashes());
     }
 }

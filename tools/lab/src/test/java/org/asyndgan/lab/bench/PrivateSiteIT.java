@@ -9,8 +9,8 @@ import java.util.Map;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.generator.algorithm.RunAudit;
+import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.link.JournalReader;
-import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,13 +29,12 @@ class PrivateSiteIT {
     void aKilledSiteReplaysItsStepsAndPaysForEachOnce(@TempDir Path root) {
         TinyRun run = TinyRun.of(
                         root,
-                        "killed",
+                        "private",
                         FoldMode.SYNC,
                         STEPS,
                         Map.of("asyndgan.site.privacy-batch", "2", "asyndgan.site.privacy-epsilon", "8"))
                 .with("segmentation.steps", 1);
-        try (LocalStack stack = LocalStack.open(root.resolve("stack"));
-                ManagedWorkers workers = run.workers(stack);
+        try (ManagedWorkers workers = run.workers(SharedStack.stack());
                 WorkerMonitor monitor = new WorkerMonitor(workers, run.folder())) {
             workers.startAll();
             monitor.untilStep(3);
@@ -63,6 +62,6 @@ class PrivateSiteIT {
         StringWriter out = new StringWriter();
         Asyndgan.commandLine().setOut(new PrintWriter(out, true)).execute("privacy", "ledger", ledger.toString());
         // Batches of 2 out of the 13 training images; the other 7 of the 20 are held out.
-        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.1538 +" + charged);
+        assertThat(out.toString()).contains("by image").containsPattern("private +[\\d.]+ +0\\.1538 +" + charged);
     }
 }

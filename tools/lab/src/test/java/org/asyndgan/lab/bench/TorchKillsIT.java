@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.run.WorkerCommands;
+import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills in every stage in async mode, of workers on libtorch, whose weights lie outside the JVM. */
-@Tag("long")
+@Tag("release")
 class TorchKillsIT {
 
     private static final long STEPS = 130;
@@ -38,12 +39,11 @@ class TorchKillsIT {
         TinyRun run = TinyRun.of(root, "torch", FoldMode.ASYNC, STEPS, Map.of("asyndgan.engine.backend", "torch"))
                 .with("draft.steps", DRAFT_STEPS)
                 .with("segmentation.steps", 20);
-        try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
-            TrialResult result = Trial.run(stack, run, KILLS, new StopSignal());
+        LocalStack stack = SharedStack.stack();
+        TrialResult result = Trial.run(stack, run, KILLS, new StopSignal());
 
-            assertThat(result).matches(TrialResult::hasPassed);
-            assertThat(result.recoveries()).isGreaterThanOrEqualTo(2);
-            assertThat(result.audit().steps()).isEqualTo(STEPS);
-        }
+        assertThat(result).matches(TrialResult::hasPassed);
+        assertThat(result.recoveries()).isGreaterThanOrEqualTo(2);
+        assertThat(result.audit().steps()).isEqualTo(STEPS);
     }
 }

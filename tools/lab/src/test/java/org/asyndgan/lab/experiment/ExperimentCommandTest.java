@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ExperimentCommandTest {
 
     @TempDir
@@ -41,7 +42,6 @@ class ExperimentCommandTest {
     }
 
     @Test
-    @Tag("long")
     void rejectsResultsOfOtherSettingsOrFiles() throws Exception {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
 
@@ -64,7 +64,6 @@ class ExperimentCommandTest {
     }
 
     @Test
-    @Tag("long")
     void sharesBaselinesBetweenGeneratorSettingsButNotBetweenUNetSchedules() throws IOException {
         String shared = "--baselines=" + folder.resolve("real");
         run(0, experiment(shared, "--train-on=real-all", "--segmentation-steps=1", "--steps=2"));
@@ -82,7 +81,6 @@ class ExperimentCommandTest {
     }
 
     @Test
-    @Tag("long")
     void rejectsResultsFromBeforeTheCurrentUNetMethod() throws IOException {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
         Path settings = folder.resolve("out/settings.json");

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ExperimentTest {
 
     @TempDir
@@ -167,7 +168,6 @@ class ExperimentTest {
     }
 
     @Test
-    @Tag("long")
     void givesTheSameResultWhateverElseIsTrained() {
         List<UNetScore> alone = run("a", 2, "asyndgan");
 

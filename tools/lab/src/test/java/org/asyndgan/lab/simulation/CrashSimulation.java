@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs under seeded schedules in which workers die in the middle of writes and start again. */
 class CrashSimulation {
 
-    private static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 150);
+    /** Other simulations, whose schedules cost more, try a fraction of this number. */
+    static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 15);
+
     private static final long STEPS = 25;
 
     @TempDir

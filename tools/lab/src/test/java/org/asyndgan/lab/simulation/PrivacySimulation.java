@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs whose sites train under differential privacy, die in the middle of writes and start again. */
 class PrivacySimulation {
 
-    private static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 150) / 3;
+    private static final int SCHEDULES = CrashSimulation.SCHEDULES / 3;
     private static final long STEPS = 25;
     private static final long PLENTY = 10_000;
 

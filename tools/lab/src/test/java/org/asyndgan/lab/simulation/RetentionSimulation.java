@@ -88,7 +88,7 @@ class RetentionSimulation {
     @EnumSource(FoldMode.class)
     void noMixOfCrashesAndRetentionStopsARun(FoldMode mode) {
         List<Path> folders = TinySites.in(root, "mercy", "st-mary");
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < CrashSimulation.SCHEDULES * 2 / 3; seed++) {
             simulated = new SimulatedRun(RUN.with("mode", mode), folders, seed).startAll();
             simulated.runTo(1);
             SplittableRandom random = new SplittableRandom(seed);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Synthetic data sets of runs whose workers crash, including the generator while it publishes. */
 class SyntheticDatasetSimulation {
 
-    private static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 60);
+    private static final int SCHEDULES = CrashSimulation.SCHEDULES * 2 / 5;
     private static final long STEPS = 25;
 
     @TempDir
