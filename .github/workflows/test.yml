@@ -2,6 +2,8 @@ name: test
 on:
   push:
     branches: [main]
+    tags: ["*"]
+  workflow_dispatch:
   pull_request:
 permissions:
   contents: read
@@ -11,25 +13,29 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The long tests include the Compose stack, on its public images.
-        profiles: ["lint,javadoc", "long,confluent-repo"]
+        include:
+          - {java: 17, flags: "-Plint,javadoc"}
+          # The long tests include the Compose stack, on its public images.
+          - {java: 17, flags: "-T2 -Plong,confluent-repo -Dorg.asyndgan.schedules=150"}
+          - {java: 21, flags: ""}
+          - {java: 25, flags: ""}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: 17, cache: maven}
-      - run: ./mvnw -B -ntp -P${{ matrix.profiles }} verify
+        with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
+      - run: ./mvnw -B -ntp ${{ matrix.flags }} verify
+      - run: infra/slowest-tests
 
-  archives:
+  release:
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - run: ./mvnw -B -ntp -Pquick,dist -pl tools/cli -am package
-      - run: ./mvnw -B -ntp -Pquick,dist,torch -pl tools/cli -am package
-      - run: infra/test-archives
+      - run: .ci/release archives tests
       - uses: actions/upload-artifact@v4
         with: {name: archives, path: tools/cli/target/asyndgan-*.tar.gz*}
