@@ -380,11 +380,20 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     /** Trains the denoiser first if the site needs one, and otherwise joins at once. */
     private RunTask start(RunContext context) {
-        RunSettings run = context.run();
-        Path folder = context.state();
         PreparedRun prepared = lastReviewed.orElseThrow();
-        SiteImages images = prepared.images();
         lastJoined = lastReviewed;
+        holdImagesAndLedger(context, prepared.images());
+        OpenRun open = openSite(context, prepared);
+        DenoiserTraining training = openDenoiser(context, open);
+        Supplier<RunTask> join = () -> join(context, open, training);
+        return training.isDone()
+                ? join.get()
+                : new DenoiserTask(
+                        training, open.telemetry(), runs::announceTraining, () -> unlessAbandoned(context, join));
+    }
+
+    /** Pins the images in the cache, and locks the privacy ledger, until the run is closed. */
+    private void holdImagesAndLedger(RunContext context, SiteImages images) {
         cache.pin();
         heldBytes = images.heapBytes();
         context.own((AutoCloseable) () -> {
@@ -392,9 +401,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             heldBytes = 0;
             account = Optional.empty();
         });
-        account = properties
-                .ledger()
-                .map(ledger -> context.own(new LedgerAccount(ledger, run.name(), plan(images, ledger))));
+        String name = context.run().name();
+        account = properties.ledger().map(ledger -> context.own(new LedgerAccount(ledger, name, plan(images, ledger))));
+    }
+
+    private OpenRun openSite(RunContext context, PreparedRun prepared) {
+        RunSettings run = context.run();
         LocalSite site =
                 context.own(LocalSite.of(run, prepared.masks(), secret, account.map(PrivacyAccount.class::cast)));
         view.opened(
@@ -403,7 +415,20 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         // The journal is outside the run's folder, so that deleting that folder does not reset it.
         Path journals = state.resolve("site-" + properties.site() + ".answers");
         AnswerJournal sent = AnswerJournal.open(journals.resolve(SiteDecisions.sha256(run)), run, Engine.fingerprint());
-        var telemetry = new SiteTelemetry(
+        SiteTelemetry telemetry = newTelemetry(context, prepared.images(), site, sent);
+        TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
+                .with("hash of images and secret", site.masks().fingerprint())
+                .with(
+                        "differential privacy",
+                        account.map(own -> own.training().identity()).orElse("off"));
+        // Fails now, not after the denoiser's training, if the folder belongs to another training.
+        new SnapshotFolder(context.state(), identity, warning -> {}).requireSameTraining();
+        return new OpenRun(prepared, site, sent, telemetry, identity);
+    }
+
+    private SiteTelemetry newTelemetry(RunContext context, SiteImages images, LocalSite site, AnswerJournal sent) {
+        RunSettings run = context.run();
+        return new SiteTelemetry(
                 properties,
                 context.telemetry(),
                 view,
@@ -415,42 +440,39 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         run.name(),
                         SiteTelemetry.explain(
                                 alarm, "image " + images.dataset().names().get(alarm.image()))));
-        TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
-                .with("hash of images and secret", site.masks().fingerprint())
-                .with(
-                        "differential privacy",
-                        account.map(own -> own.training().identity()).orElse("off"));
-        // Fails now, not after the denoiser's training, if the folder belongs to another training.
-        new SnapshotFolder(folder, identity, warning -> {}).requireSameTraining();
-        if (sharedData(run).isEmpty() && sent.count() == 0) {
-            discardIfOfOtherData(folder.resolve(DenoiserTraining.FOLDER), identity);
+    }
+
+    private DenoiserTraining openDenoiser(RunContext context, OpenRun open) {
+        Path folder = context.state().resolve(DenoiserTraining.FOLDER);
+        boolean mayTrain = open.sent().count() == 0;
+        if (mayTrain && sharedData(context.run()).isEmpty()) {
+            discardIfOfOtherData(folder, open.identity());
         }
-        DenoiserTraining training = context.own(DenoiserTraining.open(
-                images.denoiserPlan(properties, site.masks(), secret),
-                snapshots(folder.resolve(DenoiserTraining.FOLDER), identity, telemetry.ofTraining()),
-                /* mayTrain= */ sent.count() == 0));
-        Supplier<RunTask> join = () -> {
-            training.requireFingerprint(sent::allowsDenoiser);
-            site.denoiser().load(training);
-            runs.recordDenoiser(training.description());
-            telemetry.trained(training);
-            SiteLoop loop = new SiteLoop(
-                    site.discriminator(),
-                    site.denoiser(),
-                    prepared.newCopyCheck(),
-                    session,
-                    properties.sendRealScores(),
-                    context.own(new SiteLink(context.link(), run, properties.site())),
-                    snapshots(folder, identity, telemetry),
-                    sent,
-                    System::nanoTime,
-                    telemetry);
-            loop.recover();
-            return new SiteTask(run, loop, telemetry, runs, this::finished);
-        };
-        return training.isDone()
-                ? join.get()
-                : new DenoiserTask(training, telemetry, runs::announceTraining, () -> unlessAbandoned(context, join));
+        return context.own(DenoiserTraining.open(
+                open.prepared().images().denoiserPlan(properties, open.site().masks(), secret),
+                snapshots(folder, open.identity(), open.telemetry().ofTraining()),
+                mayTrain));
+    }
+
+    /** Loads the finished denoiser, and recovers the loop that answers the centre's batches. */
+    private RunTask join(RunContext context, OpenRun open, DenoiserTraining training) {
+        training.requireFingerprint(open.sent()::allowsDenoiser);
+        open.site().denoiser().load(training);
+        runs.recordDenoiser(training.description());
+        open.telemetry().trained(training);
+        SiteLoop loop = new SiteLoop(
+                open.site().discriminator(),
+                open.site().denoiser(),
+                open.prepared().newCopyCheck(),
+                session,
+                properties.sendRealScores(),
+                context.own(new SiteLink(context.link(), context.run(), properties.site())),
+                snapshots(context.state(), open.identity(), open.telemetry()),
+                open.sent(),
+                System::nanoTime,
+                open.telemetry());
+        loop.recover();
+        return new SiteTask(context.run(), loop, open.telemetry(), runs, this::finished);
     }
 
     /** The files may have changed, and been approved again, while the site was training its denoiser. */
@@ -498,4 +520,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             throw SiteImages.withoutFileNames(properties, e);
         }
     }
+
+    /** The components that the denoiser's training and the site's loop share. */
+    private record OpenRun(
+            PreparedRun prepared,
+            LocalSite site,
+            AnswerJournal sent,
+            SiteTelemetry telemetry,
+            TrainingIdentity identity) {}
 }
