@@ -27,6 +27,7 @@ import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -122,7 +123,7 @@ public final class GeneratorLoop {
     public int pollOnce() {
         int arrivals = inbox.poll(this::take);
         Optional<FoldStep> step =
-                plan(arrivals).filter(next -> !generator.members().isEmpty() || canBegin(next));
+                plan(arrivals).filter(next -> generator.stage() != RunStage.JOINING || canBegin(next));
         step.ifPresent(this::commit);
         return arrivals + (step.isPresent() ? 1 : 0);
     }
@@ -185,7 +186,7 @@ public final class GeneratorLoop {
         List<SyntheticBatch> batches = new ArrayList<>();
         Optional<FoldStep> next = Optional.of(first);
         while (next.isPresent()) {
-            boolean isFirst = generator.members().isEmpty();
+            boolean isFirst = generator.stage() == RunStage.JOINING;
             FoldRecord record = generator.apply(isFirst ? withEngine(next.get().record()) : next.get());
             steps.add(new FoldStep(record, next.get().gradients()));
             batches.addAll(generator.generate(record.batches()));
@@ -369,7 +370,7 @@ public final class GeneratorLoop {
      */
     private void handOverIfNeeded() {
         String previous = generator.state().engine();
-        boolean isTraining = !generator.members().isEmpty() && !generator.isFinished();
+        boolean isTraining = generator.stage() != RunStage.JOINING && !generator.isFinished();
         if (!isBitExact || (isTraining && !previous.equals(Engine.fingerprint()))) {
             var empty = new FoldRecord(generator.version(), List.of(), List.of(), List.of(), List.of(), Map.of(), 0);
             journalPosition = outbox.commit(generator.apply(withEngine(empty)), List.of());

@@ -39,6 +39,7 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SiteShare;
@@ -250,7 +251,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
         }
         if (loop.lacksDenoisers()) {
             return "The run is stalled: its images come from a draft, but no site with a denoiser takes part any longer."
-                    + " Ask such a site to approve or resume, or start a new run with the others. ("
+                    + " It continues if such a site approves the run again or resumes. Otherwise stop it and start a"
+                    + " new run, which trains the paper's generator if none of its sites has a denoiser. ("
                     + ErrorCode.RUN_STALLED + ")";
         }
         if (loop.lacksSites() && loop.isFinished()) {
@@ -318,9 +320,9 @@ final class GeneratorTelemetry implements GeneratorObserver {
         reportSites(generator);
     }
 
-    /** Warns once per process if the run asks for a draft, but has begun without one or has given it up. */
+    /** Warns once per process if the run asks for a draft, but has begun without one. */
     private void reportFallback(CentralGenerator generator) {
-        if (isFallbackReported || run.draftSteps() == 0 || generator.state().draftSteps() > 0) {
+        if (isFallbackReported || run.draftSteps() == 0 || generator.stage() != RunStage.PAPER) {
             return;
         }
         isFallbackReported = true;
@@ -328,12 +330,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .event(NO_DRAFT)
                 .with(
                         "reason",
-                        generator.state().adversarialStart() > 0
-                                ? "The last site with a denoiser dropped out at step "
-                                        + generator.state().adversarialStart()
-                                        + ", so the remaining steps train the paper's generator from scratch."
-                                : "No site had a denoiser when the run began, so it trains the paper's generator instead"
-                                        + " of a draft and a refiner. Each site's page says why it has none.")
+                        "No site had a denoiser when the run began, so it trains the paper's generator instead"
+                                + " of a draft and a refiner. Each site's page says why it has none.")
                 .emit();
     }
 

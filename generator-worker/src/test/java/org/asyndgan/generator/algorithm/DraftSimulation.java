@@ -3,6 +3,7 @@ package org.asyndgan.generator.algorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,12 +15,15 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.fixture.MemorySnapshots;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldMode;
@@ -29,6 +33,7 @@ import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
@@ -41,6 +46,7 @@ import org.asyndgan.protocol.port.SiteInbox;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -170,7 +176,7 @@ class DraftSimulation {
         bright.join();
         runTo(1);
 
-        assertThat(generator.state().isDrafting()).isTrue();
+        assertThat(generator.state().stage()).isEqualTo(RunStage.DRAFTING);
     }
 
     @Test
@@ -216,50 +222,65 @@ class DraftSimulation {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, false, ASYNC", "12, true, SYNC", "14, false, SYNC", "14, true, ASYNC"})
-    void trainsThePapersGeneratorIfTheOnlyDenoiserDropsOutEarly(int step, boolean isErased, FoldMode mode) {
+    @CsvSource({"5, ASYNC", "5, SYNC", "12, SYNC", "14, ASYNC", "18, ASYNC"})
+    void waitsWhileTheOnlySiteWithADenoiserHasWithdrawn(int step, FoldMode mode) {
         run = run.with("mode", mode);
         dark.hasDenoiser = false;
         start(bright, dark);
         runTo(step);
 
-        if (isErased) {
-            loop.replaceSnapshot();
-            log.erase(bright.id);
-            restart();
-        } else {
-            bright.present(new Participation(ParticipationState.DECLINED, ""));
-        }
-        runTo(17);
+        bright.present(new Participation(ParticipationState.DECLINED, ""));
+        assertWaitsForADenoiser();
+        bright.present(Participation.JOINED);
+        runTo(18);
         long checksum = generator.checksum();
-        snapshots = isErased ? snapshots : new MemorySnapshots();
+        snapshots = new MemorySnapshots();
         restart();
 
         assertThat(generator.checksum()).isEqualTo(checksum);
-        runTo(18);
         assertThat(loop.publishSamples()).isTrue();
-        assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.TRANSPOSED);
-        assertThat(log.samples().all().get(0).origin().denoisers()).isZero();
+        assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.REFINER);
     }
 
-    /** Fewer than half of the refiner's six steps are left for another generator. */
     @ParameterizedTest
-    @ValueSource(ints = {16, 18})
-    void neverUsesTheStyleOfTheOnlyDenoiserAfterItsSiteHasWithdrawn(int step) {
+    @ValueSource(ints = {5, 12, 14})
+    void waitsAfterTheOnlySiteWithADenoiserIsErased(int step) {
         dark.hasDenoiser = false;
         start(bright, dark);
         runTo(step);
-        bright.present(new Participation(ParticipationState.DECLINED, ""));
-        loop.pollOnce();
-        long batches = log.of(dark.id).batches.end();
+        loop.replaceSnapshot();
 
+        log.erase(bright.id);
+        restart();
+
+        assertWaitsForADenoiser();
+    }
+
+    @Test
+    void reportsTheLossOfTheOnlyDenoiserAlthoughAnInvitedSiteHasNotJoined() {
+        run = run.with("quorum", 1);
+        dark.isSilent = true;
+        sites.add(dark);
+        start(bright);
+        runTo(5);
+
+        bright.hasDenoiser = false;
+        bright.present(Participation.JOINED);
+
+        assertWaitsForADenoiser();
+    }
+
+    private void assertWaitsForADenoiser() {
+        GeneratorVersion version = generator.version();
+        long batches = log.of(dark.id).batches.end();
         for (int turn = 0; turn < 10; turn++) {
-            dark.answer();
             loop.pollOnce();
+            dark.answer();
         }
 
         assertThat(loop.lacksDenoisers()).isTrue();
         assertThat(loop.canPublish()).isFalse();
+        assertThat(generator.version()).isEqualTo(version);
         assertThat(log.of(dark.id).batches.end()).isEqualTo(batches);
     }
 
@@ -380,6 +401,38 @@ class DraftSimulation {
         FloatTensor last = slices.get(8).image();
         assertThat(last.plus(-1, slices.get(7).image()).norm())
                 .isBetween(1e-3, 0.8 * last.plus(-1, unrelated).norm());
+    }
+
+    @Test
+    void aGeneratorFileIsSampledWithItsOwnNoiseSchedule(@TempDir Path folder) {
+        run = run.with(Map.of("steps", 2, "draft.steps", 1));
+        start(bright);
+        runTo(2);
+        FloatTensor expected = render(bright, 1).get(0).image();
+
+        assertThat(renderFromFile(loop.generatorFile().schedule(), folder)).isEqualTo(expected);
+        assertThat(renderFromFile(NoiseSchedule.karras(3), folder)).isNotEqualTo(expected);
+    }
+
+    private FloatTensor renderFromFile(NoiseSchedule schedule, Path folder) {
+        Path path = folder.resolve(GeneratorFile.NAME);
+        GeneratorFile own = loop.generatorFile();
+        new GeneratorFile(
+                        own.run(),
+                        own.weights(),
+                        schedule,
+                        own.version(),
+                        own.origin(),
+                        own.styles(),
+                        own.examples(),
+                        own.limits())
+                .writeTo(path);
+        GeneratorFile file = GeneratorFile.read(path);
+        try (CaseRenderer renderer = CaseRenderer.open(file.run(), file.schedule(), file.weights())) {
+            return renderer.render(CaseMask.of(MASK), file.style("bright"), new Seed(1))
+                    .get(0)
+                    .image();
+        }
     }
 
     private void start(Site... joining) {

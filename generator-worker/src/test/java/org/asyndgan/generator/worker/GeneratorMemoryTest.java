@@ -9,6 +9,7 @@ import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.junit.jupiter.api.Test;
 
 class GeneratorMemoryTest {
@@ -19,8 +20,8 @@ class GeneratorMemoryTest {
     @Test
     void countsTheIndexOfAsManyMasksAsEachSiteMayShare() {
         // 200,000 masks, with three ints and room for four longs each.
-        assertThat(heap(SYNC.withoutDraft(), 100) - heap(SYNC.withoutDraft(), 1))
-                .isEqualTo(99L * 200_000 * 44);
+        RunSettings paper = RunStage.PAPER.networkSettings(SYNC);
+        assertThat(heap(paper, 100) - heap(paper, 1)).isEqualTo(99L * 200_000 * 44);
     }
 
     @Test

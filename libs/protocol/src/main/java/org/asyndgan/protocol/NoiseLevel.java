@@ -1,20 +1,17 @@
 package org.asyndgan.protocol;
 
-import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 
 /**
  * The amount of noise in one image of a draft batch.
  *
- * <p>A draft is sampled in {@value #ROUNDS} rounds, with σ falling from 6 to 0.025 as in Karras et al. (2022), equation
- * 5. Sites answer at these levels only.
+ * <p>Sites answer only at the levels of {@link NoiseSchedule#DEFAULT}.
  *
- * @param round 0 (most noise) to {@value #ROUNDS} - 1
+ * @param round 0 (most noise) to {@link #ROUNDS} - 1
  */
 public record NoiseLevel(int round) {
 
-    public static final int ROUNDS = Diffusion.ROUNDS;
-
-    private static final float[] SIGMAS = Diffusion.levels(ROUNDS);
+    public static final int ROUNDS = NoiseSchedule.DEFAULT.rounds();
 
     /** Noise exceeds this multiple of σ in about one pixel of 50,000. */
     private static final double MAX_DEVIATIONS = 4.5;
@@ -28,7 +25,7 @@ public record NoiseLevel(int round) {
 
     /** The standard deviation σ of the noise, for images in [-1, 1]. */
     public float sigma() {
-        return SIGMAS[round];
+        return NoiseSchedule.DEFAULT.sigma(round);
     }
 
     /** The magnitude at which a noisy image is clipped. It travels divided by this, so that it fits into [-1, 1]. */

@@ -234,26 +234,10 @@ public record RunSettings(
 
     /** The number of first steps that train the draft network, if any site has a denoiser; 0 with the paper's generator. */
     public long draftSteps() {
-        if (!hasDraft()) {
+        if (generator.kind() != GeneratorKind.REFINER) {
             return 0;
         }
         return draft.steps() > 0 ? draft.steps() : Math.min(steps - 1, Math.max(1, steps / STEPS_PER_DRAFT_STEP));
-    }
-
-    /** Whether the generator refines a draft. It does so only if a site has a denoiser; see {@link #withoutDraft}. */
-    public boolean hasDraft() {
-        return generator.kind() == GeneratorKind.REFINER;
-    }
-
-    /**
-     * Describes the generator of a run in which no site has a denoiser: the paper's, with its nine blocks and dropout.
-     * Only the centre uses the result, and only to build that network.
-     */
-    public RunSettings withoutDraft() {
-        return hasDraft()
-                ? with(Map.of(
-                        "generator.kind", GeneratorKind.TRANSPOSED, "generator.blocks", 9, "generator.dropout", 0.5))
-                : this;
     }
 
     /** The maximum number of steps for which a site trains its denoiser; 0 in a run without a draft. */
@@ -330,7 +314,7 @@ public record RunSettings(
             return generator.samples();
         }
         long limit = Math.min(MAX_DEFAULT_SAMPLES, MAX_DEFAULT_DATASET_BYTES / bytesPerSample());
-        return Math.min(limit, masks * (hasDraft() ? DRAFTS_PER_MASK : 1));
+        return Math.min(limit, masks * (generator.kind() == GeneratorKind.REFINER ? DRAFTS_PER_MASK : 1));
     }
 
     /** The size of a synthetic image and its mask, at one byte per element. */
@@ -348,7 +332,7 @@ public record RunSettings(
                         generator.width(),
                         generator.blocks(),
                         generator.dropout(),
-                        hasDraft() ? (double) image.size() / draftSize() : 1);
+                        (double) image.size() / draftSize());
     }
 
     public DiscriminatorArchitecture discriminatorNetwork() {

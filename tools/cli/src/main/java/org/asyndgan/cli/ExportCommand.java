@@ -120,13 +120,13 @@ public final class ExportCommand implements Runnable {
             NetworkFile weights = networks.weights(metadata);
             snapshot.origin().map(weights::withOrigin).orElse(weights).writeTo(out);
             report("generator", snapshot.step(), networks.network());
-        }
-        if (run.hasDraft()) {
-            spec.commandLine()
-                    .getOut()
-                    .println(
-                            "The file has the refiner and the draft network, for --initial-weights. `generate` also needs the sites' styles, which are in the finished run's "
-                                    + GeneratorFile.NAME + ".");
+            if (networks.draft().isPresent()) {
+                spec.commandLine()
+                        .getOut()
+                        .println(
+                                "The file has the refiner and the draft network, for --initial-weights. `generate` also needs the sites' styles, which are in the finished run's "
+                                        + GeneratorFile.NAME + ".");
+            }
         }
     }
 

@@ -90,7 +90,7 @@ public final class GenerateCommand implements Runnable {
         GeneratorMemory.ofRendering(run).require();
         var further = new FurtherCases(file, style.map(file::style), new Seed(seed).at("generate"));
         try (Screen screen = Screen.open();
-                CaseRenderer renderer = CaseRenderer.open(run, file.weights());
+                CaseRenderer renderer = CaseRenderer.open(run, file.schedule(), file.weights());
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
             screen.stage("Preparing the masks, with seed " + seed);
             Optional<MaskFolder> own = masks.map(path -> new MaskFolder(path, labels.mapping()));

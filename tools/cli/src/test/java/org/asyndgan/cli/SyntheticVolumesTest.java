@@ -222,6 +222,7 @@ class SyntheticVolumesTest {
         var relabelled = new GeneratorFile(
                 file.run(),
                 file.weights(),
+                file.schedule(),
                 file.version(),
                 file.origin(),
                 file.styles(),

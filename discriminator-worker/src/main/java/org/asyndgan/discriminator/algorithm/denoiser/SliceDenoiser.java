@@ -9,6 +9,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.diffusion.NoisyBatch;
 
 /**
@@ -50,12 +51,12 @@ public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, SharedMa
     /** Generates one image for the mask of each sample, without looking at the sample's image. [B, C, N, N] in [−1, 1]. */
     public FloatTensor generate(List<TrainingSample> samples, int rounds, RandomGenerator random) {
         int[] shape = images(samples).shape();
-        return Diffusion.sample(
+        NoiseSchedule schedule = NoiseSchedule.karras(rounds);
+        return schedule.sample(
                 network,
                 oneHot(samples),
                 new int[samples.size()],
                 means,
-                Diffusion.levels(rounds),
                 (round, sigma) -> masks.blanked(Diffusion.noise(random, shape), 0));
     }
 

@@ -17,6 +17,7 @@ import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.mask.MaskLimits;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
@@ -34,6 +35,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
  * names and class means of the sites that were in the data set.
  *
  * @param weights the moving average of the generator's weights
+ * @param schedule the noise levels at which the draft network has learnt, if there is one
  * @param origin that of the run's data set
  * @param examples new masks, from which further ones are built
  * @param limits those of the real masks, which further ones must pass; empty if the run could make no good new masks
@@ -41,6 +43,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
 public record GeneratorFile(
         RunSettings run,
         NetworkFile weights,
+        NoiseSchedule schedule,
         GeneratorVersion version,
         SampleOrigin origin,
         List<Style> styles,
@@ -73,6 +76,7 @@ public record GeneratorFile(
             return new GeneratorFile(
                     RunSettings.fromJson(contents.run()),
                     file,
+                    contents.schedule(),
                     contents.version(),
                     contents.toOrigin(),
                     contents.styles(),
@@ -94,6 +98,7 @@ public record GeneratorFile(
                 CONTENTS,
                 StateJson.write(new Contents(
                         run.toJson(),
+                        schedule,
                         version,
                         styles,
                         origin.seed(),
@@ -146,6 +151,7 @@ public record GeneratorFile(
     /** The JSON part of the file. */
     record Contents(
             String run,
+            NoiseSchedule schedule,
             GeneratorVersion version,
             List<Style> styles,
             long seed,

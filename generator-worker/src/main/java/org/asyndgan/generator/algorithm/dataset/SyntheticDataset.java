@@ -106,6 +106,7 @@ public final class SyntheticDataset {
         return new GeneratorFile(
                 plan.hasVolumes() ? ofNetworks : ofNetworks.with("image.sliceSpacing", 0.0),
                 generator.averagedWeights(),
+                generator.renderer().schedule(),
                 generator.version(),
                 origin,
                 generator.state().learnt(run.weighting()).keySet().stream()

@@ -24,6 +24,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.diffusion.NoisyBatch;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -58,8 +59,6 @@ public final class DraftTraining {
 
     /** An answer is clipped to this many σ around its image, which bounds a hostile site's loss at low noise levels. */
     private static final float MAX_DEVIATIONS = 6;
-
-    private static final float[] SIGMAS = Diffusion.levels(NoiseLevel.ROUNDS);
 
     private final RunSettings run;
     private final MaskLibrary masks;
@@ -114,8 +113,9 @@ public final class DraftTraining {
             labels = labelsOf(site, use);
         } while (!hasLabel(labels) && random.nextBoolean());
         FloatTensor means = style.classMeans().paint(FloatTensor.stack(List.of(labels.oneHot())));
-        FloatTensor noisy = means.plus(SIGMAS[0], Diffusion.noise(random, means.shape()));
-        return chain(use, labels, new NoiseLevel(0), noisy.row(0), means.row(0));
+        var first = new NoiseLevel(0);
+        FloatTensor noisy = means.plus(first.sigma(), Diffusion.noise(random, means.shape()));
+        return chain(use, labels, first, noisy.row(0), means.row(0));
     }
 
     private LabelMap labelsOf(SiteId site, MaskUse use) {
@@ -191,25 +191,19 @@ public final class DraftTraining {
     /** Returns the chains at their next noise level, without those that are finished. */
     private List<NoisySample> advance(
             List<NoisySample> chains, List<NoisySample> answered, DraftStyle style, SplittableRandom random) {
-        FloatTensor images = NoisySample.stack(chains, NoisySample::image);
         FloatTensor denoised = completed(answered, style);
-        int[] rounds = chains.stream().mapToInt(chain -> chain.level().round()).toArray();
-        FloatTensor next = Diffusion.advance(
-                images,
-                denoised,
-                NoisySample.stack(chains, NoisySample::denoised),
-                SIGMAS,
-                rounds,
-                Diffusion.noise(random, images.shape()));
-        return IntStream.range(0, chains.size())
-                .filter(row -> rounds[row] + 1 < NoiseLevel.ROUNDS)
-                .mapToObj(row -> chain(
-                        chains.get(row).use(),
-                        chains.get(row).labels(),
-                        new NoiseLevel(rounds[row] + 1),
-                        next.row(row),
-                        denoised.row(row)))
-                .toList();
+        FloatTensor noise = Diffusion.noise(random, denoised.shape());
+        List<NoisySample> unfinished = new ArrayList<>();
+        for (int row = 0; row < chains.size(); row++) {
+            NoisySample sent = chains.get(row);
+            var state = new NoiseSchedule.State(sent.level().round(), sent.image(), sent.denoised());
+            NoiseSchedule.State next = NoiseSchedule.DEFAULT.advance(state, denoised.row(row), noise.row(row));
+            if (next.round() < NoiseLevel.ROUNDS) {
+                var level = new NoiseLevel(next.round());
+                unfinished.add(chain(sent.use(), sent.labels(), level, next.images(), next.previous()));
+            }
+        }
+        return unfinished;
     }
 
     /** Fills in what the site does not know from the draft network, which has learnt it from other sites. */

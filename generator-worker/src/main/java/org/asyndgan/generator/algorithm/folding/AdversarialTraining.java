@@ -31,6 +31,7 @@ import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 
@@ -228,7 +229,8 @@ final class AdversarialTraining {
         for (long step : snapshot.state()) {
             versions.add(step, parameters.store(snapshot.tensor(WEIGHTS + "." + step)));
         }
-        versions.add(state.isDrafting() ? 0 : state.version().step(), parameters.store(snapshot.tensor(WEIGHTS)));
+        long current = state.stage() == RunStage.DRAFTING ? 0 : state.version().step();
+        versions.add(current, parameters.store(snapshot.tensor(WEIGHTS)));
         average.close();
         average = parameters.store(snapshot.tensor(AVERAGE));
         optimizer.restore(snapshot.adam(state.adversarialSteps()));

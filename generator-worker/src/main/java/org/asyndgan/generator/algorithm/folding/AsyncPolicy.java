@@ -4,6 +4,7 @@ import java.util.List;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 
 /**
@@ -39,7 +40,7 @@ final class AsyncPolicy implements FoldPolicy {
     /** Each answer of a denoiser costs the centre a full training step, so the number of steps should count them. */
     @Override
     public int maxFolds(RunState state) {
-        return state.isDrafting() ? 1 : Integer.MAX_VALUE;
+        return state.stage() == RunStage.DRAFTING ? 1 : Integer.MAX_VALUE;
     }
 
     @Override
@@ -60,7 +61,8 @@ final class AsyncPolicy implements FoldPolicy {
         if (state.version().step() == 0) {
             return state.batchesForIdleSites(max);
         }
-        return scheduler.assign(state, state.isDrafting() ? Math.min(max, missingDraftBatches(state)) : max);
+        return scheduler.assign(
+                state, state.stage() == RunStage.DRAFTING ? Math.min(max, missingDraftBatches(state)) : max);
     }
 
     /** The draft batches that are needed beyond the open ones, given that each step folds one. */

@@ -29,6 +29,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -41,6 +42,7 @@ import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -52,11 +54,9 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
 /**
  * The generator as a deterministic state machine: each journal record determines the next weights.
  *
- * <p>A run has two stages. In its first steps, {@link DraftTraining} learns a coarse image of each mask from the sites'
- * denoisers. In the others, {@link AdversarialTraining} learns to refine that draft from their discriminators. If no
- * site has a denoiser when the run begins, there is no draft, and all steps train the paper's generator instead. The
- * remaining steps do so too if the last site with a denoiser withdraws early enough. Not
- * thread-safe.
+ * <p>The {@link RunStage} determines what a record trains. First, {@link DraftTraining} learns a coarse image of each mask
+ * from the sites' denoisers. Then {@link AdversarialTraining} learns to refine that draft from their discriminators. In
+ * a run without a draft, it trains the paper's generator in all steps. Not thread-safe.
  */
 public final class CentralGenerator implements AutoCloseable {
 
@@ -91,7 +91,7 @@ public final class CentralGenerator implements AutoCloseable {
         this.initialWeights = initialWeights;
         this.adversarial = new AdversarialTraining(run, network, optimizer, this::rowsOf);
         this.initialChecksum = adversarial.checksum();
-        this.state = RunState.initial(run, initialWeights.isPresent());
+        this.state = RunState.initial(run);
     }
 
     /** Creates a generator that is trained with Adam. */
@@ -153,22 +153,23 @@ public final class CentralGenerator implements AutoCloseable {
                 throw new IllegalStateException("The journal folds batch " + fold.batch() + ", which is not open");
             }
         }
-        RunState before = state;
         record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
-        if (before.isDrafting()) {
+        if (stage() == RunStage.DRAFTING) {
             foldIntoDraft(step);
         } else if (!record.folds().isEmpty()) {
-            adversarial.descend(step, before);
+            adversarial.descend(step, state);
         }
-        state = before.after(record);
-        createNetworks();
-        if (state.isDrafting()) {
+
+        RunState next = state.after(record);
+        if (next.stage() != stage()) {
+            transitionTo(next);
+        }
+        state = next;
+
+        if (stage() == RunStage.DRAFTING) {
             record.batches().forEach(drafts.orElseThrow().training::open);
-        } else if (before.isDrafting()) {
-            drafts.ifPresent(own -> own.training.finish());
-            adversarial.beginAt(version().step());
         }
-        if (before.isDrafting() || !record.members().isEmpty()) {
+        if (!record.members().isEmpty()) {
             forgetStyles();
         }
         adversarial.retainFoldable(state);
@@ -184,15 +185,31 @@ public final class CentralGenerator implements AutoCloseable {
             own.training.fold(fold.batch(), step.gradients().get(fold.batch()).gradient(), shares, progress);
             own.isSamplerCurrent = false;
         }
+        forgetStyles();
     }
 
-    /** Creates the draft network, or replaces the refiner by the paper's generator, once the state asks for that. */
-    private void createNetworks() {
-        if (members().isEmpty() || !adversarial.run().hasDraft()) {
-            return;
+    private void transitionTo(RunState next) {
+        stage().requireTransitionTo(next.stage());
+        if (next.stage() == RunStage.REFINING) {
+            drafts.orElseThrow().training.finish();
+            adversarial.beginAt(next.version().step());
+        } else {
+            createNetworks(next);
         }
-        if (state.draftSteps() > 0) {
-            drafts = drafts.or(() -> Optional.of(new Drafts()));
+    }
+
+    /** Creates the networks that the first sites have chosen. Nothing has been trained or restored yet. */
+    private void createNetworks(RunState next) {
+        switch (next.stage()) {
+            case DRAFTING, REFINING -> drafts = Optional.of(new Drafts());
+            case PAPER -> replaceRefinerIfAny(next.members().size());
+            case JOINING -> {}
+        }
+    }
+
+    private void replaceRefinerIfAny(int sites) {
+        RunSettings paper = RunStage.PAPER.networkSettings(run);
+        if (paper.equals(run)) {
             return;
         }
         if (initialWeights.isPresent()) {
@@ -201,13 +218,11 @@ public final class CentralGenerator implements AutoCloseable {
                     "The initial weights are a refiner's, but no site has a denoiser from which to learn its draft. Start"
                             + " a run without --initial-weights, or train both runs with --preset paper.");
         }
-        GeneratorMemory.ofTraining(run.withoutDraft(), members().size()).require();
-        Network network = network(run.withoutDraft());
+        GeneratorMemory.ofTraining(paper, sites).require();
+        Network network = network(paper);
         closers.add(network::close);
-        adversarial = new AdversarialTraining(
-                run.withoutDraft(), network, new Adam(network.parameters(), AdamSettings.GAN), this::rowsOf);
-        adversarial.beginAt(version().step());
-        drafts = Optional.empty();
+        adversarial =
+                new AdversarialTraining(paper, network, new Adam(network.parameters(), AdamSettings.GAN), this::rowsOf);
     }
 
     /** A borrowed style can change with the members. A replay has no cached passes, and would use the new one. */
@@ -220,7 +235,7 @@ public final class CentralGenerator implements AutoCloseable {
 
     /** Generates the batches that the last record opened. */
     public List<SyntheticBatch> generate(List<BatchId> batches) {
-        if (state.isDrafting()) {
+        if (stage() == RunStage.DRAFTING) {
             return batches.stream()
                     .map(batch -> drafts.orElseThrow().training.batch(batch, version()))
                     .toList();
@@ -233,17 +248,17 @@ public final class CentralGenerator implements AutoCloseable {
         SiteId site = batch.site();
         Seed seed = new Seed(run.seed()).at("noise").at(site.slug()).at(batch.sequence());
         List<Row> rows = new ArrayList<>();
-        if (drafts.isEmpty()) {
+        if (stage() == RunStage.PAPER) {
             for (MaskUse use : masks.choose(batch, run.batchSize())) {
                 long noise = seed.at(rows.size()).value();
-                rows.add(
-                        new Row(use, GeneratorInput.withoutDraft(run, labels(site, use), site, noise), use.patch(run)));
+                rows.add(new Row(use, GeneratorInput.ofMask(run, labels(site, use), site, noise), use.patch(run)));
             }
             return rows;
         }
         SplittableRandom random = seed.random();
         for (int row = 0; row < run.batchSize(); row++) {
-            DraftPool.Draft draft = drafts.get().pool().choose(style(site), batch.sequence() * run.batchSize() + row);
+            DraftPool.Draft draft =
+                    drafts.orElseThrow().pool().choose(style(site), batch.sequence() * run.batchSize() + row);
             MaskUse use = masks.withPatches(site, draft.use(), 1, new Seed(random.nextLong()))
                     .get(0);
             Crop patch = use.patch(run);
@@ -269,13 +284,14 @@ public final class CentralGenerator implements AutoCloseable {
                 labels(site, masks.choose(new BatchId(site, 0), number + 1).get(number));
         Condition condition = drafts.map(own -> own.pool().get(style, number).image())
                 .map(draft -> GeneratorInput.withDraft(run, mask, draft, Crop.whole(mask), style, noise))
-                .orElseGet(() -> GeneratorInput.withoutDraft(run, mask, site, noise));
+                .orElseGet(() -> GeneratorInput.ofMask(run, mask, site, noise));
         return new TrainingSample(renderer().image(condition, mask, style), mask);
     }
 
     /** Returns a renderer with the averaged weights, which is valid until the next step. Do not close it. */
     public CaseRenderer renderer() {
-        return new CaseRenderer(adversarial.run(), adversarial.averaged(), drafts.map(Drafts::sampler));
+        return new CaseRenderer(
+                adversarial.run(), adversarial.averaged(), drafts.map(Drafts::sampler), NoiseSchedule.DEFAULT);
     }
 
     /** The averaged weights, with their provenance. */
@@ -312,6 +328,10 @@ public final class CentralGenerator implements AutoCloseable {
         return run;
     }
 
+    public RunStage stage() {
+        return state.stage();
+    }
+
     public GeneratorVersion version() {
         return state.version();
     }
@@ -335,7 +355,7 @@ public final class CentralGenerator implements AutoCloseable {
      * up to the staleness limit.
      */
     boolean canFold(BatchId batch) {
-        return state.isDraft(batch) ? state.isDrafting() : adversarial.hasVersion(state.generatedAt(batch));
+        return state.isDraft(batch) ? stage() == RunStage.DRAFTING : adversarial.hasVersion(state.generatedAt(batch));
     }
 
     /** A site's unanswered batches, oldest first. */
@@ -368,9 +388,7 @@ public final class CentralGenerator implements AutoCloseable {
         if (version().step() == 0) {
             return initialChecksum;
         }
-        return state.adversarialSteps() == 0 && drafts.isPresent()
-                ? drafts.orElseThrow().training.checksum()
-                : adversarial.checksum();
+        return state.adversarialSteps() == 0 ? drafts.orElseThrow().training.checksum() : adversarial.checksum();
     }
 
     /** Provenance of the initial weights; empty if they are random. */
@@ -410,9 +428,11 @@ public final class CentralGenerator implements AutoCloseable {
     public long restore(Snapshot<Saved> stored) {
         Snapshot<Saved> snapshot = without(erased, stored);
         Saved saved = snapshot.state();
+        if (stage() == RunStage.JOINING) {
+            createNetworks(saved.run());
+        }
         state = saved.run();
         members().forEach((site, member) -> masks.freeze(site, member.masksEnd()));
-        createNetworks();
         styles.clear();
         adversarial.restore(new Snapshot<>(saved.earlierSteps(), snapshot.tensors()), state);
         drafts.filter(own -> saved.draftOrNull() != null).ifPresent(own -> {
@@ -471,11 +491,11 @@ public final class CentralGenerator implements AutoCloseable {
         final DraftTraining training;
         boolean isSamplerCurrent;
 
-        private final DenoisingNetwork sampler = DraftStyle.network(run);
+        private final DenoisingNetwork sampler = DraftStyle.network(run).orElseThrow();
         private final DraftPool pool = new DraftPool(run, masks, sampler);
 
         Drafts() {
-            DenoisingNetwork network = DraftStyle.network(run);
+            DenoisingNetwork network = DraftStyle.network(run).orElseThrow();
             closers.addAll(List.of(network::close, sampler::close));
             Map<String, FloatTensor> pretrained =
                     initialWeights.map(NetworkFile::draftTensors).orElse(Map.of());

@@ -10,6 +10,7 @@ import org.asyndgan.generator.algorithm.image.DraftSampler;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -62,8 +63,8 @@ public final class DraftPool {
         List<MaskUse> uses = masks.choose(new BatchId(style.site(), pass.number()), DRAFTS_PER_PASS);
         Seed seed =
                 new Seed(run.seed()).at("draft pool").at(style.site().slug()).at(pass.number());
-        List<FloatTensor> images =
-                DraftSampler.ofPictures(run, network, style, seed).next(masks.labels(style.site(), uses));
+        List<FloatTensor> images = DraftSampler.ofPictures(run, network, NoiseSchedule.DEFAULT, style, seed)
+                .next(masks.labels(style.site(), uses));
         return IntStream.range(0, uses.size())
                 .mapToObj(row -> new Draft(uses.get(row), images.get(row)))
                 .toList();

@@ -22,6 +22,7 @@ import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.port.Arrival;
@@ -116,11 +117,8 @@ public final class FoldPlanner {
             return nextRevision(Member::altersDataset);
         }
         List<MemberChange> changes = membership.changes();
-        if (generator.members().isEmpty() && changes.size() < sitesNeededToBegin(changes)) {
+        if (generator.stage() == RunStage.JOINING && changes.size() < sitesNeededToBegin(changes)) {
             return Optional.empty();
-        }
-        if (givesUpDraft(changes)) {
-            return Optional.of(fallback(changes));
         }
         RunState state = generator.state().with(changes);
         boolean hasData = missingSites().isEmpty() && !state.hasLostDraft(run.weighting());
@@ -132,13 +130,14 @@ public final class FoldPlanner {
         List<Fold> folds = folds(due, state);
         GeneratorVersion made =
                 folds.isEmpty() ? state.version() : state.version().next();
-        if (state.isDrafting() && made.step() == state.draftSteps()) {
+        if (state.stage() == RunStage.DRAFTING && made.step() == state.draftSteps()) {
             answers.dropDraftAnswers();
         }
         List<Drop> drops = answers.drainDrops();
         RunState closed = state.after(new FoldRecord(made, folds, drops, List.of(), List.of(), Map.of(), 0));
-        List<BatchId> batches =
-                hasData && made.step() < run.steps() ? policy.newBatches(closed, maxBatches()) : List.of();
+        List<BatchId> batches = hasData && made.step() < run.steps()
+                ? policy.newBatches(closed, maxBatches(closed.stage()))
+                : List.of();
         if (folds.isEmpty() && drops.isEmpty() && changes.isEmpty() && batches.isEmpty()) {
             return Optional.empty();
         }
@@ -147,19 +146,6 @@ public final class FoldPlanner {
         Map<BatchId, SiteGradient> gradients = new TreeMap<>();
         due.forEach(answer -> gradients.put(answer.gradient().batch(), answer.gradient()));
         return Optional.of(new FoldStep(record, gradients));
-    }
-
-    private boolean givesUpDraft(List<MemberChange> changes) {
-        RunState state = generator.state();
-        return !state.members().isEmpty() && state.with(changes).draftSteps() < state.draftSteps();
-    }
-
-    /** Plans the record at which the paper's generator takes over. It closes all batches and takes no step. */
-    private FoldStep fallback(List<MemberChange> changes) {
-        answers.dropAll();
-        var record = new FoldRecord(
-                generator.version(), List.of(), answers.drainDrops(), changes, List.of(), answers.newPositions(), 0);
-        return new FoldStep(record, Map.of());
     }
 
     /** The first members decide whether the run has a draft, so a quorum without any denoiser waits for the others. */
@@ -188,11 +174,9 @@ public final class FoldPlanner {
         return folds;
     }
 
-    private long maxBatches() {
-        long elements = Math.max(
-                FloatTensor.elements(run.batchShape()),
-                run.hasDraft() ? FloatTensor.elements(run.draftBatchShape()) : 0);
-        return Math.max(1, MAX_ELEMENTS / elements);
+    private long maxBatches(RunStage stage) {
+        int[] shape = stage == RunStage.DRAFTING ? run.draftBatchShape() : run.batchShape();
+        return Math.max(1, MAX_ELEMENTS / FloatTensor.elements(shape));
     }
 
     /** Plans a record with only the accepted changes of members, if there are any. */
@@ -204,9 +188,6 @@ public final class FoldPlanner {
                 .toList();
         if (changes.isEmpty()) {
             return Optional.empty();
-        }
-        if (givesUpDraft(changes)) {
-            return Optional.of(fallback(changes));
         }
         var record = new FoldRecord(generator.version(), List.of(), List.of(), changes, List.of(), Map.of(), 0);
         return Optional.of(new FoldStep(record, Map.of()));
@@ -228,7 +209,7 @@ public final class FoldPlanner {
         if (generator.isFinished()) {
             return Set.of();
         }
-        boolean hasBegun = !generator.members().isEmpty();
+        boolean hasBegun = generator.stage() != RunStage.JOINING;
         return membership.expected().stream()
                 .filter(site -> hasBegun ? !answers.unanswered(site).isEmpty() : !membership.isReady(site))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -244,8 +225,11 @@ public final class FoldPlanner {
 
     /** Whether the draft cannot be learnt or used, because no site with a denoiser takes part any longer. */
     public boolean lacksDenoisers() {
-        RunState state = generator.state();
-        return state.isDrafting() ? membership.joinedOrPreparing() == 0 : state.hasLostDraft(run.weighting());
+        return switch (generator.stage()) {
+            case DRAFTING -> membership.expected().isEmpty();
+            case REFINING -> generator.state().hasLostDraft(run.weighting());
+            case JOINING, PAPER -> false;
+        };
     }
 
     /** Whether too few sites are joined or about to join for the next step, or none is left for the data set. */

@@ -4,10 +4,11 @@ import org.asyndgan.generator.algorithm.draft.DraftTraining;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 
-/** Estimates the generator's memory. For a run in which no site has a denoiser, pass {@link RunSettings#withoutDraft}. */
+/** Estimates the generator's memory. */
 public final class GeneratorMemory {
 
     /** The draft's average and Muon's momentum, and the five vectors of a snapshot. */
@@ -23,27 +24,30 @@ public final class GeneratorMemory {
         MemoryEstimate adversarial = run.generatorMemory(run.rowsPerPass())
                 .plus(run.generatorNetwork().memoryOfVersions(2 + earlier))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
-        return run.hasDraft() ? adversarial.plus(ofDraft(run, sites)) : adversarial;
+        return DraftStyle.architecture(run)
+                .map(draft -> adversarial.plus(ofDraft(draft, run, sites)))
+                .orElse(adversarial);
     }
 
     /** The networks that generate cases after the run. */
     public static MemoryEstimate ofRendering(RunSettings run) {
-        return run.hasDraft() ? run.generatorMemory(1).plus(draftNetwork(run)) : run.generatorMemory(1);
+        MemoryEstimate generator = run.generatorMemory(1);
+        return DraftStyle.architecture(run)
+                .map(draft -> generator.plus(draftNetwork(draft, run)))
+                .orElse(generator);
     }
 
     /** One network trains and one samples. The buffer is freed before the pool of drafts fills, and is the larger. */
-    private static MemoryEstimate ofDraft(RunSettings run, int sites) {
+    private static MemoryEstimate ofDraft(Denoiser draft, RunSettings run, int sites) {
         long pixels = (long) run.draftSize() * run.draftSize();
         long image = pixels * run.channels() * Float.BYTES;
         // A sample has a mask, a noisy image and a denoised one. A snapshot copies one kind of image at a time.
         long buffer = DraftTraining.maxSamples(sites) * (pixels + 3 * image);
-        MemoryEstimate network = draftNetwork(run);
-        return network.plus(network)
-                .plus(DraftStyle.architecture(run).memoryOfVersions(DRAFT_VECTORS))
-                .plusImages(buffer);
+        MemoryEstimate network = draftNetwork(draft, run);
+        return network.plus(network).plus(draft.memoryOfVersions(DRAFT_VECTORS)).plusImages(buffer);
     }
 
-    private static MemoryEstimate draftNetwork(RunSettings run) {
-        return DraftStyle.architecture(run).memory(run.draftBatchShape()[0], run.draftSize(), run.draftSize());
+    private static MemoryEstimate draftNetwork(Denoiser draft, RunSettings run) {
+        return draft.memory(run.draftBatchShape()[0], run.draftSize(), run.draftSize());
     }
 }

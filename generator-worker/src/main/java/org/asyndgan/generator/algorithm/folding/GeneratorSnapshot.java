@@ -6,6 +6,7 @@ import org.asyndgan.generator.algorithm.draft.DraftTraining;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.runtime.checkpoint.Snapshot;
@@ -53,8 +54,8 @@ public final class GeneratorSnapshot {
      *     network always does
      */
     public CaseRenderer open(boolean isAveraged) {
-        boolean lacksDraft = snapshot.state().run().draftSteps() == 0;
-        CaseRenderer renderer = CaseRenderer.open(lacksDraft ? run.withoutDraft() : run);
+        RunStage stage = snapshot.state().run().stage();
+        CaseRenderer renderer = CaseRenderer.open(stage.networkSettings(run));
         renderer.network().parameters().assign(snapshot.tensor(isAveraged ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
         if (snapshot.state().draftOrNull() != null) {
             renderer.draft().orElseThrow().parameters().assign(DraftTraining.averagedWeightsIn(snapshot));

@@ -9,6 +9,7 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunStage;
 
 /**
  * A site that has joined a run.
@@ -96,16 +97,11 @@ public record Member(
         return with(nextSequence, fewer, draft, contribution);
     }
 
-    Member folding(FoldRecord.Fold fold, boolean isDraft) {
-        Member counted = isDraft
+    Member folding(FoldRecord.Fold fold, RunStage stage) {
+        Member counted = stage == RunStage.DRAFTING
                 ? with(nextSequence, open, draft.plus(fold), contribution)
                 : with(nextSequence, open, draft, contribution.plus(fold));
         return counted.closing(fold.batch());
-    }
-
-    /** Forgets what was folded, because the networks that have learnt from it are replaced. */
-    Member withoutContributions() {
-        return with(nextSequence, open, Contribution.NONE, Contribution.NONE);
     }
 
     private Member with(long next, SortedMap<Long, Long> batches, Contribution ofDraft, Contribution folded) {

@@ -17,6 +17,7 @@ import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.port.Arrival;
@@ -184,7 +185,7 @@ final class Membership {
 
     /** Returns the active sites or, before the first record, the sites that may still join. */
     List<SiteId> expected() {
-        boolean hasBegun = !generator.members().isEmpty();
+        boolean hasBegun = generator.stage() != RunStage.JOINING;
         return (hasBegun ? generator.members().keySet() : invited)
                 .stream()
                         .filter(generator.state()::isNeeded)
@@ -216,8 +217,8 @@ final class Membership {
         return invited.stream()
                 .filter(this::mayTakePart)
                 // A site that has not joined may never have a denoiser.
-                .filter(site ->
-                        !generator.state().isDrafting() || generator.members().containsKey(site))
+                .filter(site -> generator.members().containsKey(site)
+                        || generator.stage().needsSite(/* hasDenoiser= */ false))
                 .limit(generator.run().quorum())
                 .count();
     }

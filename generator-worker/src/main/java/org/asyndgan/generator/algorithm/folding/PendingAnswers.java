@@ -208,14 +208,6 @@ final class PendingAnswers {
         waiting.clear();
     }
 
-    /** Drops every open batch, answered or not, because the network that generated it is replaced. */
-    void dropAll() {
-        String reason = "is not needed, because the draft was given up";
-        waiting.forEach((batch, answer) -> drop(batch, answer.offset(), new Rejection(Kind.STALE, reason)));
-        waiting.clear();
-        generator.members().keySet().forEach(site -> giveUp(unanswered(site), reason));
-    }
-
     List<Drop> drainDrops() {
         List<Drop> all = List.copyOf(drops.values());
         drops.clear();

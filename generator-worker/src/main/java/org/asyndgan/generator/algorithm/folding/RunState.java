@@ -1,6 +1,5 @@
 package org.asyndgan.generator.algorithm.folding;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SiteWeighting;
@@ -31,10 +31,7 @@ import org.asyndgan.protocol.WeightsOrigin;
  * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
  * @param engine fingerprint of the engine that computes the next step; empty before the first record
- * @param draftSteps number of first steps that train the draft network; 0 if none of the first members had a denoiser,
- *     or the draft was given up
- * @param adversarialStart the step after which the discriminators' gradients train the current network
- * @param lastFallback the last step at which the draft may be given up for the paper's generator; -1 if it never may
+ * @param draftSteps number of first steps that train the draft network; 0 in the stage {@link RunStage#PAPER}
  * @param revision number of records that have changed members since the latest step
  */
 public record RunState(
@@ -42,9 +39,8 @@ public record RunState(
         Map<SiteId, Member> members,
         Map<SiteId, Long> positions,
         String engine,
+        RunStage stage,
         long draftSteps,
-        long adversarialStart,
-        long lastFallback,
         int revision) {
 
     private static final double MIN_LEARNT = 0.1;
@@ -54,19 +50,15 @@ public record RunState(
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
-    /** The paper's generator must get half of the refiner's steps, and cannot start from a refiner's initial weights. */
-    static RunState initial(RunSettings run, boolean hasInitialWeights) {
-        long draft = run.draftSteps();
-        long lastFallback = hasInitialWeights ? -1 : (draft + run.steps()) / 2;
-        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", draft, draft, lastFallback, 0);
+    static RunState initial(RunSettings run) {
+        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", RunStage.JOINING, run.draftSteps(), 0);
     }
 
     RunState after(FoldRecord record) {
         RunState changed = with(record.members());
         Map<SiteId, Member> after = new TreeMap<>(changed.members);
         record.folds()
-                .forEach(fold ->
-                        after.compute(fold.batch().site(), (site, member) -> member.folding(fold, isDrafting())));
+                .forEach(fold -> after.compute(fold.batch().site(), (site, member) -> member.folding(fold, stage)));
         record.drops()
                 .forEach(drop -> after.compute(drop.batch().site(), (site, member) -> member.closing(drop.batch())));
         long step = record.made().step();
@@ -79,9 +71,8 @@ public record RunState(
                 after,
                 read,
                 record.engine().isEmpty() ? engine : record.engine(),
+                changed.stage.afterStep(step, draftSteps),
                 changed.draftSteps,
-                changed.adversarialStart,
-                lastFallback,
                 record.folds().isEmpty() ? revised : 0);
     }
 
@@ -91,30 +82,8 @@ public record RunState(
             after.compute(
                     change.site(), (site, before) -> Member.after(change, Optional.ofNullable(before), version.step()));
         }
-        boolean beginsWithoutDenoiser =
-                members.isEmpty() && !changes.isEmpty() && changes.stream().noneMatch(MemberChange::hasDenoiser);
-        if (beginsWithoutDenoiser || (!changes.isEmpty() && givesUpDraft(after.values()))) {
-            after.replaceAll((site, member) -> member.withoutContributions());
-            return new RunState(version, after, positions, engine, 0, version.step(), lastFallback, revision);
-        }
-        return new RunState(version, after, positions, engine, draftSteps, adversarialStart, lastFallback, revision);
-    }
-
-    /** Whether sites are left, but none that the draft can come from. A quarantined site is expected to return. */
-    private boolean givesUpDraft(Collection<Member> after) {
-        return draftSteps > 0
-                && version.step() <= lastFallback
-                && after.stream().anyMatch(member -> member.status().allowsUse())
-                && after.stream()
-                        .filter(member -> member.status().allowsUse() || member.status() == Status.QUARANTINED)
-                        .noneMatch(member -> version.step() < draftSteps
-                                ? member.hasDenoiser()
-                                : member.draft().gradients() > 0);
-    }
-
-    /** Whether the run has begun, and its next step trains the draft network. */
-    public boolean isDrafting() {
-        return !members.isEmpty() && version.step() < draftSteps;
+        RunStage next = stage.afterChanges(changes, draftSteps);
+        return new RunState(version, after, positions, engine, next, next == RunStage.PAPER ? 0 : draftSteps, revision);
     }
 
     /** The number of sites whose denoisers' answers have trained the draft network. */
@@ -131,17 +100,17 @@ public record RunState(
 
     /** The number of steps that the discriminators' gradients have driven. */
     long adversarialSteps() {
-        return Math.max(0, version.step() - adversarialStart);
+        return Math.max(0, version.step() - draftSteps);
     }
 
     /** The learning rate of the next such step. */
     public double learningRate(RunSettings run) {
-        return run.rate().at(adversarialSteps(), run.steps() - adversarialStart);
+        return run.rate().at(adversarialSteps(), run.steps() - draftSteps);
     }
 
     /** Whether a site has a part in the current stage. That of the draft has none for a member without a denoiser. */
     public boolean isNeeded(SiteId site) {
-        return !isDrafting() || !members.containsKey(site) || members.get(site).hasDenoiser();
+        return !members.containsKey(site) || stage.needsSite(members.get(site).hasDenoiser());
     }
 
     /** Whether a site is joined and gets batches in the current stage. */
@@ -173,7 +142,7 @@ public record RunState(
 
     /** The draft uses the square roots of the shares, because a small site needs as many rounds per image as a large one. */
     private Map<SiteId, Double> inStage(Map<SiteId, Double> shares) {
-        if (!isDrafting()) {
+        if (stage != RunStage.DRAFTING) {
             return shares;
         }
         double total = shares.values().stream().mapToDouble(Math::sqrt).sum();
@@ -184,9 +153,7 @@ public record RunState(
 
     /** Whether the draft is finished, but every site that it has learnt from has withdrawn or is excluded. */
     boolean hasLostDraft(SiteWeighting weighting) {
-        return draftSteps > 0
-                && version.step() >= draftSteps
-                && learntByDraft(weighting).isEmpty();
+        return stage == RunStage.REFINING && learntByDraft(weighting).isEmpty();
     }
 
     private Map<SiteId, Double> shares(SiteWeighting weighting, Predicate<SiteId> isCounted) {
@@ -239,7 +206,7 @@ public record RunState(
 
     /** What has been folded from a member in the current stage. */
     Contribution contribution(Member member) {
-        return isDrafting() ? member.draft() : member.contribution();
+        return stage == RunStage.DRAFTING ? member.draft() : member.contribution();
     }
 
     /** Returns the planned and actual share of every site that has ever joined, in the current stage. */

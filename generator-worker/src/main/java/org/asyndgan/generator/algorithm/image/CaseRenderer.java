@@ -18,19 +18,22 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 
 /**
  * Generates the whole images of a case: the draft of each slice, and then its refinement. It uses the weights that the
  * networks have at that time. Not thread-safe.
  *
- * @param run the settings that describe the networks; see {@link RunSettings#withoutDraft}
+ * @param run the settings that describe the networks; see {@link RunStage#networkSettings}
  * @param network the refiner, or the paper's generator if there is no draft
+ * @param schedule with which the drafts are sampled
  */
-public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingNetwork> draft)
+public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingNetwork> draft, NoiseSchedule schedule)
         implements AutoCloseable {
 
     /** The draft network is fastest per slice at about this batch size. */
@@ -41,8 +44,8 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
      *
      * @throws IllegalArgumentException if the tensors do not fit the settings
      */
-    public static CaseRenderer open(RunSettings run, NetworkFile file) {
-        CaseRenderer renderer = open(run);
+    public static CaseRenderer open(RunSettings run, NoiseSchedule schedule, NetworkFile file) {
+        CaseRenderer renderer = open(run, schedule);
         try {
             StateDictionary.assign(renderer.network.parameters(), file.tensorsWithoutDraft());
             renderer.draft.ifPresent(network -> StateDictionary.assign(network.parameters(), file.draftTensors()));
@@ -55,10 +58,11 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
 
     /** Creates a run's networks with random weights. The caller closes the result. */
     public static CaseRenderer open(RunSettings run) {
-        return new CaseRenderer(
-                run,
-                run.generatorNetwork().open(0),
-                run.hasDraft() ? Optional.of(DraftStyle.network(run)) : Optional.empty());
+        return open(run, NoiseSchedule.DEFAULT);
+    }
+
+    private static CaseRenderer open(RunSettings run, NoiseSchedule schedule) {
+        return new CaseRenderer(run, run.generatorNetwork().open(0), DraftStyle.network(run), schedule);
     }
 
     /** Returns the current weights of both networks, with more metadata. */
@@ -90,7 +94,8 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
                 z -> style.hasBodies()
                         ? mask.slice(z)
                         : frame.mirrored(layout.toClasses(layout.toLabels(mask.slice(z)))));
-        Optional<DraftSampler> sampler = draft.map(own -> DraftSampler.ofVolume(run, own, style, seed.at("draft")));
+        Optional<DraftSampler> sampler =
+                draft.map(own -> DraftSampler.ofVolume(run, own, schedule, style, seed.at("draft")));
         int z = 0;
         for (List<LabelMap> pass : LazyList.partition(shown, SLICES_PER_PASS)) {
             List<LabelMap> slices = List.copyOf(pass);
@@ -100,7 +105,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
                 long noise = seed.at(z++).value();
                 Condition condition = drafts.isPresent()
                         ? GeneratorInput.withDraft(run, slice, drafts.get().get(row), Crop.whole(slice), style, noise)
-                        : GeneratorInput.withoutDraft(run, slice, style.site(), seed.value());
+                        : GeneratorInput.ofMask(run, slice, style.site(), seed.value());
                 var sample = new TrainingSample(image(condition, slice, style), layout.toLabels(slice));
                 if (!consumer.test(sample.transformed(frame::cleared, frame::cleared))) {
                     return false;

@@ -10,7 +10,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
-import org.asyndgan.protocol.NoiseLevel;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -30,34 +30,43 @@ public final class DraftSampler {
     /** Below this σ the rounds add fine texture, which real slices share less, so the correlation is halved. */
     private static final double FINE_SIGMA = 0.15;
 
-    private static final float[] SIGMAS = Diffusion.levels(NoiseLevel.ROUNDS);
-
     private final RunSettings run;
     private final DenoisingNetwork network;
+    private final NoiseSchedule schedule;
     private final Style style;
     private final double correlation;
     private final SplittableRandom random;
 
     /** The latest mask's noise in each round, [1, C, H, W]; null before the first mask. */
-    private final FloatTensor[] latestNoise = new FloatTensor[NoiseLevel.ROUNDS];
+    private final FloatTensor[] latestNoise;
 
-    private DraftSampler(RunSettings run, DenoisingNetwork network, Style style, double correlation, Seed seed) {
+    private DraftSampler(
+            RunSettings run,
+            DenoisingNetwork network,
+            NoiseSchedule schedule,
+            Style style,
+            double correlation,
+            Seed seed) {
         this.run = run;
         this.network = network;
+        this.schedule = schedule;
         this.style = style;
         this.correlation = correlation;
         this.random = seed.random();
+        this.latestNoise = new FloatTensor[schedule.rounds()];
     }
 
     /** Returns a sampler of unrelated images. */
-    public static DraftSampler ofPictures(RunSettings run, DenoisingNetwork network, Style style, Seed seed) {
-        return new DraftSampler(run, network, style, 0, seed);
+    public static DraftSampler ofPictures(
+            RunSettings run, DenoisingNetwork network, NoiseSchedule schedule, Style style, Seed seed) {
+        return new DraftSampler(run, network, schedule, style, 0, seed);
     }
 
     /** Returns a sampler of the consecutive slices of one volume, at the run's slice spacing. */
-    static DraftSampler ofVolume(RunSettings run, DenoisingNetwork network, Style style, Seed seed) {
+    static DraftSampler ofVolume(
+            RunSettings run, DenoisingNetwork network, NoiseSchedule schedule, Style style, Seed seed) {
         double distance = Math.max(1, run.image().sliceSpacing() / THIN_SLICE);
-        return new DraftSampler(run, network, style, StrictMath.pow(SLICE_CORRELATION, distance), seed);
+        return new DraftSampler(run, network, schedule, style, StrictMath.pow(SLICE_CORRELATION, distance), seed);
     }
 
     /**
@@ -74,13 +83,9 @@ public final class DraftSampler {
                 .toList());
         int[] styles = new int[masks.size()];
         Arrays.fill(styles, draft.index());
-        FloatTensor drafts = Diffusion.sample(
-                network,
-                oneHot,
-                styles,
-                draft.classMeans(),
-                SIGMAS,
-                (round, sigma) -> noise(round, sigma, masks.size()));
+        FloatTensor drafts = schedule.sample(
+                network, oneHot, styles, draft.classMeans(), (round, sigma) -> noise(round, sigma, masks.size()));
+
         return IntStream.range(0, masks.size()).mapToObj(drafts::row).toList();
     }
 

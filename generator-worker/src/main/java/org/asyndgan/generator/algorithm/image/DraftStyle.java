@@ -1,10 +1,12 @@
 package org.asyndgan.generator.algorithm.image;
 
 import java.util.List;
+import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
@@ -30,15 +32,18 @@ public record DraftStyle(int index, int channels, List<Float> means, boolean has
         means = List.copyOf(means);
     }
 
-    /** The architecture of a run's draft network. */
-    public static Denoiser architecture(RunSettings run) {
-        return new Denoiser(run.channels(), run.classes(), COUNT, run.draft().width());
+    /** The architecture of a run's draft network; empty unless its generator is a refiner. */
+    public static Optional<Denoiser> architecture(RunSettings run) {
+        return run.generator().kind() == GeneratorKind.REFINER
+                ? Optional.of(new Denoiser(
+                        run.channels(), run.classes(), COUNT, run.draft().width()))
+                : Optional.empty();
     }
 
     /** A run's draft network, initialised from its seed. The caller closes it. */
-    public static DenoisingNetwork network(RunSettings run) {
-        return new DenoisingNetwork(
-                architecture(run), new Seed(run.seed()).at("draft weights").value());
+    public static Optional<DenoisingNetwork> network(RunSettings run) {
+        long seed = new Seed(run.seed()).at("draft weights").value();
+        return architecture(run).map(draft -> new DenoisingNetwork(draft, seed));
     }
 
     public ClassMeans classMeans() {

@@ -20,7 +20,7 @@ import org.asyndgan.protocol.SiteId;
 public record GeneratorInput(GeneratorArchitecture architecture, List<Condition> conditions) {
 
     /** Returns the condition of a whole image for the paper's generator, which has no draft. */
-    public static Condition withoutDraft(RunSettings run, LabelMap mask, SiteId site, long seed) {
+    public static Condition ofMask(RunSettings run, LabelMap mask, SiteId site, long seed) {
         return new Condition(asRow(mask.oneHot()), codeOf(run, site), seed);
     }
 

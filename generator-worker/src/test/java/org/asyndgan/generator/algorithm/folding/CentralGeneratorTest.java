@@ -67,7 +67,7 @@ public class CentralGeneratorTest {
         float w1 = 4 - 0.1f * noise * 0.5f;
         assertThat(network.parameters().values()).containsExactly(new float[] {3, w1}, within(1e-6f));
         assertThat(passes).hasSize(1);
-        var condition = GeneratorInput.withoutDraft(generator.run(), MASK, MERCY, 0);
+        var condition = GeneratorInput.ofMask(generator.run(), MASK, MERCY, 0);
         assertThat(generator
                         .renderer()
                         .image(condition, MASK, generator.style(MERCY))

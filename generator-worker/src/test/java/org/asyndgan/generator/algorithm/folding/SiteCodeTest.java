@@ -61,7 +61,7 @@ class SiteCodeTest {
     private static FloatTensor input(int siteCode) {
         RunSettings run = LinearNetwork.RUN.with("seed", 1L).with("generator.siteCode", siteCode);
         return run.generatorNetwork()
-                .inputs(GeneratorInput.withoutDraft(run, MASK.labels(), MERCY, 0))
+                .inputs(GeneratorInput.ofMask(run, MASK.labels(), MERCY, 0))
                 .get(ResnetGenerator.MASK);
     }
 }

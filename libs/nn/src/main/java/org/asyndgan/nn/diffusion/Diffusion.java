@@ -4,15 +4,9 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.asyndgan.base.FloatTensor;
 
-/** The noise, the noise levels, the loss weights and the sampler of a {@link Denoiser}. */
+/** The noise, the training levels and the loss weights of a {@link Denoiser}. {@link NoiseSchedule} samples from it. */
 public final class Diffusion {
 
-    /** The usual number of sampling rounds. */
-    public static final int ROUNDS = 12;
-
-    private static final double MAX_SIGMA = 6;
-    private static final double MIN_SIGMA = 0.025;
-    private static final double RHO = 7;
     private static final double LOG_SIGMA_MEAN = -0.8;
     private static final double LOG_SIGMA_DEVIATION = 1.3;
 
@@ -104,17 +98,6 @@ public final class Diffusion {
         return Math.copySign(t - numerator / denominator, probability - 0.5);
     }
 
-    /** Returns the noise level of each sampling round, from 6 down to 0.025 (Karras et al. 2022, with ρ = 7). */
-    public static float[] levels(int rounds) {
-        if (rounds < 2) {
-            throw new IllegalArgumentException("Sampling needs at least 2 rounds, not " + rounds);
-        }
-        double first = StrictMath.pow(MAX_SIGMA, 1 / RHO);
-        double last = StrictMath.pow(MIN_SIGMA, 1 / RHO);
-        return FloatTensor.generate(i -> StrictMath.pow(first + (last - first) * i / (rounds - 1), RHO), rounds)
-                .toArray();
-    }
-
     /**
      * Returns a loss weight per class, proportional to (frequency + 0.003)^−0.4, whose mean over all pixels is 1.
      *
@@ -159,69 +142,6 @@ public final class Diffusion {
         return FloatTensor.adopt(smoothed, weights.shape());
     }
 
-    /**
-     * Takes one step of stochastic DPM-Solver++(2M) (Lu et al. 2022), and returns the images of the next round. The
-     * result for a sample in its last round is of no use: its final image is {@code denoised}.
-     *
-     * @param denoised D(images), clipped to [−1, 1]
-     * @param previous {@code denoised} of the round before; any finite values for a sample in round 0
-     * @param rounds each sample's current index in {@code levels}
-     * @param noise fresh {@link #noise}
-     */
-    public static FloatTensor advance(
-            FloatTensor images,
-            FloatTensor denoised,
-            FloatTensor previous,
-            float[] levels,
-            int[] rounds,
-            FloatTensor noise) {
-        requireShape(images, denoised, previous, noise);
-        float[] next = new float[images.size()];
-        int length = next.length / images.dim(0);
-        for (int row = 0; row < images.dim(0); row++) {
-            int round = rounds[row];
-            double step = logStep(levels, round);
-            float extrapolation = round == 0 ? 0 : (float) (step / logStep(levels, round - 1) / 2);
-            float kept = (float) StrictMath.exp(-2 * step);
-            float deviation = (float) (levels[round] * Math.sqrt(kept * (1 - kept)));
-            for (int i = row * length; i < (row + 1) * length; i++) {
-                float estimate = denoised.at(i) + extrapolation * (denoised.at(i) - previous.at(i));
-                next[i] = estimate + kept * (images.at(i) - estimate) + deviation * noise.at(i);
-            }
-        }
-        return FloatTensor.adopt(next, images.shape());
-    }
-
-    private static double logStep(float[] levels, int round) {
-        return round + 1 < levels.length ? StrictMath.log((double) levels[round] / levels[round + 1]) : 1;
-    }
-
-    /** Generates images [B, C, H, W] in [−1, 1] for masks [B, K, H, W], with one forward pass per noise level. */
-    public static FloatTensor sample(
-            DenoisingNetwork network,
-            FloatTensor masks,
-            int[] styles,
-            ClassMeans means,
-            float[] levels,
-            NoiseSource noise) {
-        FloatTensor denoised = means.paint(masks);
-        float[] sigmas = new float[masks.dim(0)];
-        int[] rounds = new int[sigmas.length];
-        Arrays.fill(sigmas, levels[0]);
-        FloatTensor images = addNoise(denoised, sigmas, noise.sample(0, levels[0]));
-        var conditions = new NoisyBatch(images, sigmas, masks, styles, denoised, means.fixed(masks));
-        for (int round = 0; round < levels.length; round++) {
-            Arrays.fill(sigmas, levels[round]);
-            Arrays.fill(rounds, round);
-            FloatTensor previous = denoised;
-            denoised = clip(network.denoise(conditions.with(images, sigmas)));
-            if (round + 1 < levels.length) {
-                images = advance(images, denoised, previous, levels, rounds, noise.sample(round + 1, levels[round]));
-            }
-        }
-        return denoised;
-    }
-
     /** Clips images to [−1, 1]. */
     public static FloatTensor clip(FloatTensor images) {
         float[] values = images.toArray();
@@ -245,24 +165,11 @@ public final class Diffusion {
         return repeated;
     }
 
-    private static void requireShape(FloatTensor images, FloatTensor... others) {
+    static void requireShape(FloatTensor images, FloatTensor... others) {
         for (FloatTensor other : others) {
             if (!Arrays.equals(images.shape(), other.shape())) {
                 throw new IllegalArgumentException(other + " must have the shape of the images, " + images);
             }
         }
-    }
-
-    /** Supplies the sampler's noise, which a caller may correlate between the slices of a volume. */
-    @FunctionalInterface
-    public interface NoiseSource {
-
-        /**
-         * Returns {@link Diffusion#noise} in the images' shape. Called once per round, in order.
-         *
-         * @param round the round whose input receives the noise
-         * @param sigma the noise level of the round before, or of round 0 for round 0
-         */
-        FloatTensor sample(int round, double sigma);
     }
 }

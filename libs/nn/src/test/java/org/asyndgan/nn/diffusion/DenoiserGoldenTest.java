@@ -61,8 +61,8 @@ class DenoiserGoldenTest {
 
     @Test
     void samples() {
-        FloatTensor images = Diffusion.sample(
-                network, masks, STYLES, MEANS, Diffusion.levels(4), (round, sigma) -> uniform(3, round, SHAPE));
+        FloatTensor images = NoiseSchedule.karras(4)
+                .sample(network, masks, STYLES, MEANS, (round, sigma) -> uniform(3, round, SHAPE));
 
         assertThat(relativeError(images, "sample")).isLessThan(1e-5);
     }

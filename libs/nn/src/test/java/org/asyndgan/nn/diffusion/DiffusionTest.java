@@ -1,8 +1,10 @@
 package org.asyndgan.nn.diffusion;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -43,15 +45,24 @@ class DiffusionTest {
 
     @Test
     void eachSampleAdvancesFromItsOwnRound() {
-        FloatTensor images = column(3, 3);
-        FloatTensor denoised = column(1, 1);
+        var schedule = new NoiseSchedule(List.of(4f, 2f, 1f));
 
-        FloatTensor next = Diffusion.advance(
-                images, denoised, column(0, 0), new float[] {4, 2, 1}, new int[] {0, 1}, column(1, 1));
+        List<Float> next = IntStream.range(0, 3)
+                .mapToObj(round -> new NoiseSchedule.State(round, column(3), column(0)))
+                .map(state ->
+                        schedule.advance(state, column(1), column(1)).images().at(0))
+                .toList();
 
         // Halving σ keeps ¼ of the distance to the estimate, which is 1 in round 0 and 1 + (1 − 0) / 2 in round 1.
-        assertThat((double) next.at(0)).isCloseTo(1 + 2.0 / 4 + 2 * Math.sqrt(0.75), within(1e-6));
-        assertThat((double) next.at(1)).isCloseTo(1.5 + 1.5 / 4 + Math.sqrt(0.75), within(1e-6));
+        assertThat((double) next.get(0)).isCloseTo(1 + 2.0 / 4 + 2 * Math.sqrt(0.75), within(1e-6));
+        assertThat((double) next.get(1)).isCloseTo(1.5 + 1.5 / 4 + Math.sqrt(0.75), within(1e-6));
+        assertThat(next.get(2)).isEqualTo(1);
+    }
+
+    @Test
+    void refusesAScheduleThatWouldGiveNoFiniteImages() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new NoiseSchedule(List.of(1f, 2f)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new NoiseSchedule(List.of(1f, 0f)));
     }
 
     private static FloatTensor column(float... values) {

@@ -1,7 +1,6 @@
 package org.asyndgan.cli.attack;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
 
@@ -117,18 +117,15 @@ public final class DenoiserAttacks {
     /** Runs the sampler on the site's answers. The centre lacks the class means, so it starts from the answer to grey. */
     private static FloatTensor generate(
             QueriedDenoiser site, List<TrainingSample> targets, Supplier<FloatTensor> noise) {
-        float[] levels = Diffusion.levels(NoiseLevel.ROUNDS);
+        NoiseSchedule schedule = NoiseSchedule.DEFAULT;
         FloatTensor first = noise.get();
-        FloatTensor denoised = site.ask(targets, FloatTensor.zeros(first.shape()), new NoiseLevel(0));
-        FloatTensor images = denoised.plus(levels[0], first);
-        for (int round = 0; round < levels.length; round++) {
-            FloatTensor previous = denoised;
-            denoised = site.ask(targets, images, new NoiseLevel(round));
-            int[] rounds = new int[targets.size()];
-            Arrays.fill(rounds, round);
-            images = Diffusion.advance(images, denoised, previous, levels, rounds, noise.get());
+        FloatTensor means = site.ask(targets, FloatTensor.zeros(first.shape()), new NoiseLevel(0));
+        var state = new NoiseSchedule.State(0, means.plus(schedule.sigma(0), first), means);
+        while (state.round() < schedule.rounds()) {
+            FloatTensor denoised = site.ask(targets, state.images(), new NoiseLevel(state.round()));
+            state = schedule.advance(state, denoised, noise.get());
         }
-        return denoised;
+        return state.images();
     }
 
     private static List<ReconstructionAttack.Reconstruction> paired(List<TrainingSample> real, FloatTensor images) {

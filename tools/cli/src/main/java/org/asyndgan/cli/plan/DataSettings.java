@@ -17,6 +17,7 @@ import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.protocol.RunSettings;
 
 /** Fills in the run settings that follow from the sites' profiles. */
@@ -133,7 +134,7 @@ public final class DataSettings {
             return;
         }
         int unit = requested.sizeMultiple();
-        int limit = requested.hasDraft() ? MAX_SIZE : MAX_WHOLE_PICTURE;
+        int limit = requested.generator().kind() == GeneratorKind.REFINER ? MAX_SIZE : MAX_WHOLE_PICTURE;
         long size = image.loadSize() > 0
                 ? image.loadSize() / unit * (long) unit
                 : sizeFor(grid, image.spacing() > 0 ? image.spacing() : 1);

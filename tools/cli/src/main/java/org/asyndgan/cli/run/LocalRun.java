@@ -177,7 +177,7 @@ public final class LocalRun {
     }
 
     private void trainGenerator(BooleanSupplier read) {
-        long draftSteps = recorder.hasDraft() ? run.draftSteps() : 0;
+        long draftSteps = recorder.draftSteps();
         if (draftSteps > 0) {
             screen.stage("The generator learns to draft an image for a mask, from the denoisers' answers");
             showSteps(read, 0, draftSteps);

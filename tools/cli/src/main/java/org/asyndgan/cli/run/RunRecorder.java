@@ -79,9 +79,9 @@ final class RunRecorder {
         return watch.step();
     }
 
-    /** Whether the run has a draft, which is known after its first step. */
-    boolean hasDraft() {
-        return watch.latest(Drafted.class).isPresent();
+    /** The number of steps that train the draft network, which is known after the first step. */
+    long draftSteps() {
+        return watch.latest(Drafted.class).isPresent() ? run.draftSteps() : 0;
     }
 
     boolean areDenoisersBegun() {

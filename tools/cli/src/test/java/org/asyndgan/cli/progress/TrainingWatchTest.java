@@ -60,6 +60,12 @@ class TrainingWatchTest {
     }
 
     @Test
+    void notesWhyTheRunIsStalled() {
+        assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.STALL, "ADG-438"))))
+                .contains("ADG-438");
+    }
+
+    @Test
     void followsASitesOwnTrainingWithoutANote() {
         var training = event(new SiteChanged(MERCY, Participation.training(5, 20)));
 

@@ -8,6 +8,7 @@ import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.diffusion.NoisyBatch;
 
 /** The denoiser's work on the current engine, with five mask classes. */
@@ -45,7 +46,7 @@ final class DenoiserSteps {
     }
 
     void sample() {
-        Diffusion.sample(network, masks, styles, means, Diffusion.levels(Diffusion.ROUNDS), (round, sigma) -> noise());
+        NoiseSchedule.DEFAULT.sample(network, masks, styles, means, (round, sigma) -> noise());
     }
 
     private FloatTensor noise() {

@@ -113,7 +113,7 @@ public final class InProcessTraining implements AutoCloseable {
 
     /** Returns one line per site on the training and the check of its denoiser; none in a run without a draft. */
     List<String> denoiserVerdicts() {
-        return run.hasDraft() ? loops.denoiserVerdicts() : List.of();
+        return run.denoiserSteps() > 0 ? loops.denoiserVerdicts() : List.of();
     }
 
     private String latestLoss() {

@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.asyndgan.protocol.EventData;
@@ -30,6 +29,7 @@ import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Series;
@@ -58,10 +58,7 @@ public final class RunView {
     private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isPublished;
-
-    /** Empty until the first sites have joined, because they decide whether the run has a draft. */
-    private OptionalLong draftSteps = OptionalLong.empty();
-
+    private RunStage stage = RunStage.JOINING;
     private double stepsPerSecond = Double.NaN;
     private Optional<Instant> lastStep = Optional.empty();
     private Optional<Instant> lastRecord = Optional.empty();
@@ -141,11 +138,8 @@ public final class RunView {
     public synchronized void record(FoldRecord record, Instant at) {
         seen(at);
         version = record.made();
-        if (draftSteps.isEmpty() && !record.members().isEmpty()) {
-            boolean hasDenoiser = record.members().stream().anyMatch(FoldRecord.MemberChange::hasDenoiser);
-            draftSteps = OptionalLong.of(hasDenoiser ? run.draftSteps() : 0);
-        }
-        record.members().forEach(change -> site(change.site()).changed(change, isDrafting(), at));
+        stage = stage.afterChanges(record.members(), run.draftSteps()).afterStep(version.step(), run.draftSteps());
+        record.members().forEach(change -> site(change.site()).changed(change, stage, at));
         record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
         record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
         record.batches().forEach(batch -> site(batch.site()).generated(batch, at));
@@ -174,7 +168,7 @@ public final class RunView {
         return new RunSummary(
                 run.name(),
                 state(now),
-                stage(),
+                isFinished() ? "" : describeStage(),
                 version.step(),
                 run.steps(),
                 version.epoch(),
@@ -198,18 +192,13 @@ public final class RunView {
         return version.step() >= run.steps();
     }
 
-    private boolean isDrafting() {
-        return version.step() < draftSteps.orElse(0);
-    }
-
-    private String stage() {
-        if (draftSteps.isEmpty() || isFinished()) {
-            return "";
-        }
-        if (isDrafting()) {
-            return "draft, until step " + draftSteps.getAsLong();
-        }
-        return draftSteps.getAsLong() > 0 ? "refiner" : "the paper's generator, without a draft";
+    private String describeStage() {
+        return switch (stage) {
+            case JOINING -> "";
+            case DRAFTING -> "draft, until step " + run.draftSteps();
+            case REFINING -> "refiner";
+            case PAPER -> "the paper's generator, without a draft";
+        };
     }
 
     private boolean isStalled(Instant now) {

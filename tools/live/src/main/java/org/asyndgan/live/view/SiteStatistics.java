@@ -13,6 +13,7 @@ import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.PrivacyStatement;
+import org.asyndgan.protocol.RunStage;
 
 /** Status and counts of one site, from the journal and the generator's events. Not thread-safe. */
 final class SiteStatistics {
@@ -34,8 +35,8 @@ final class SiteStatistics {
     /** A site without a denoiser gets no batch until the draft is finished. */
     private boolean waitsForRefiner;
 
-    void changed(FoldRecord.MemberChange change, boolean isDrafting, Instant at) {
-        waitsForRefiner = isDrafting && !change.hasDenoiser();
+    void changed(FoldRecord.MemberChange change, RunStage stage, Instant at) {
+        waitsForRefiner = !stage.needsSite(change.hasDenoiser());
         status = change.status();
         images = Optional.of(change.images());
         privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::description));
