@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.image;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 
@@ -62,27 +63,24 @@ public final class Warp {
      * @param deviation standard deviation of each grid coordinate, in pixels
      */
     public void displace(int knots, double deviation, SplittableRandom random) {
-        displace(rows, grid(knots, deviation, random));
-        displace(columns, grid(knots, deviation, random));
+        displace(rows, knots, deviation, random);
+        displace(columns, knots, deviation, random);
     }
 
-    /** Samples the displacements of the grid points, [column][row]. */
-    private static double[][] grid(int knots, double deviation, SplittableRandom random) {
-        double[][] grid = new double[knots][knots];
-        for (int i = 0; i < knots * knots; i++) {
-            grid[i % knots][i / knots] = deviation * random.nextGaussian();
-        }
-        return grid;
-    }
-
-    private void displace(double[] coordinates, double[][] grid) {
-        double[] line = new double[grid.length];
-        for (int y = 0; y < height; y++) {
-            for (int column = 0; column < line.length; column++) {
-                line[column] = spline(grid[column], y, height);
-            }
-            for (int x = 0; x < width; x++) {
-                coordinates[y * width + x] += spline(line, x, width);
+    /** A spline is linear in its values, so each row of the grid is interpolated once and then added with a weight. */
+    private void displace(double[] coordinates, int knots, double deviation, SplittableRandom random) {
+        double[] gridRow = new double[knots];
+        double[] line = new double[width];
+        for (int k = 0; k < knots; k++) {
+            Arrays.setAll(gridRow, i -> deviation * random.nextGaussian());
+            Arrays.setAll(line, x -> spline(gridRow, x, width));
+            double[] unit = new double[knots];
+            unit[k] = 1;
+            for (int y = 0; y < height; y++) {
+                double weight = spline(unit, y, height);
+                for (int x = 0; x < width; x++) {
+                    coordinates[y * width + x] += weight * line[x];
+                }
             }
         }
     }
