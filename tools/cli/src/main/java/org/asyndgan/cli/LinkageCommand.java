@@ -13,7 +13,8 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.MaskMembership;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
-import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.generator.algorithm.mask.Anatomy;
 import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
@@ -56,21 +57,20 @@ final class LinkageCommand implements Runnable {
     private Path data;
 
     @Mixin
-    private final RunFlags flags = new RunFlags(
-                    RunSettings.DEFAULT,
-                    RunSettings.DEFAULT.values().keySet().stream()
-                            .filter(path -> !path.matches("seed|image\\..*|generator\\.organs"))
-                            .toArray(String[]::new))
-            .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new));
+    private final RunFlags flags = RunFlags.ofPlan(
+            Preset.DEFAULT,
+            RunSettings.DEFAULT.values().keySet().stream()
+                    .filter(path -> !path.matches("seed|image\\..*|generator\\.organs"))
+                    .toArray(String[]::new));
 
     @Override
     public void run() {
         LogFile.anywhere();
         PrintWriter out = spec.commandLine().getOut();
         DatasetFolder folder = DatasetFolder.open(data);
-        RunSettings given = flags.settings();
-        var summary = DatasetSummary.of(folder, given.image().plane());
-        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), /* isPrivate= */ false);
+        RunPlanner planner = flags.planner();
+        var summary = DatasetSummary.of(folder, planner.requested().image().plane());
+        RunSettings run = planner.plan(summary.profile(), /* isPrivate= */ false);
         List<Candidate> cases = new ArrayList<>();
         for (SiteFolder site : folder.sites()) {
             cases.addAll(Candidate.allOf(

@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.DenoiserAttacks;
 import org.asyndgan.cli.attack.DenoiserReconstruction;
-import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
@@ -62,8 +63,7 @@ final class MemorisationCommand implements Runnable {
     private boolean isUnguarded;
 
     @Mixin
-    private final RunFlags flags = new RunFlags(RunSettings.DEFAULT, "name", "quorum", "deadline", "maxStaleness")
-            .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new));
+    private final RunFlags flags = RunFlags.ofPlan(Preset.DEFAULT, "name", "quorum", "deadline", "maxStaleness");
 
     @Override
     public void run() {
@@ -72,10 +72,11 @@ final class MemorisationCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         SiteFolder site = SiteFolder.open(data);
         List<SiteFolder> groups = List.of(group(site, 0), group(site, 1));
-        RunSettings given = flags.settings();
+        RunPlanner planner = flags.planner();
         var summary = DatasetSummary.of(
-                new DatasetFolder(data, List.of(site)), given.image().plane());
-        RunSettings run = DataSettings.apply(given, flags.given().keySet(), summary.profile(), /* isPrivate= */ false);
+                new DatasetFolder(data, List.of(site)),
+                planner.requested().image().plane());
+        RunSettings run = planner.plan(summary.profile(), /* isPrivate= */ false);
         List<DenoiserPlan> plans =
                 groups.stream().map(group -> plan(run, group)).toList();
         List<DenoiserAttacks> attacks = new ArrayList<>();

@@ -31,7 +31,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class RunFlags {
 
     /** The settings that the planner derives from the data. */
-    public static final List<String> FROM_DATA = Stream.of(
+    static final List<String> FROM_DATA = Stream.of(
                     "channels",
                     "labels",
                     "classNames",
@@ -104,7 +104,7 @@ public final class RunFlags {
     }
 
     /** Shows {@code text} in the help in place of the default value of the given settings. */
-    public RunFlags showing(String text, String... paths) {
+    private RunFlags showing(String text, String... paths) {
         List.of(paths).forEach(path -> shownDefaults.put(path, text));
         return this;
     }
