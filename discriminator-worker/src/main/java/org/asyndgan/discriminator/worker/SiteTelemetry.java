@@ -201,7 +201,7 @@ final class SiteTelemetry implements SiteObserver {
         onAlarm.accept(alarm);
         event(COPY_ALARM)
                 .with("code", ErrorCode.COPY_ALARM)
-                .local("reason", explain(alarm, "a real image, which the site's page names"))
+                .local("reason", explain(alarm, "a real image, which the site's page shows"))
                 .emit();
     }
 
@@ -210,7 +210,8 @@ final class SiteTelemetry implements SiteObserver {
         String what =
                 switch (alarm.kind()) {
                     case COPY -> "A synthetic image is a near copy of ";
-                    case CONVERGENCE -> "The centre keeps sending images that resemble ";
+                    case MATCH_RATE -> "Too many synthetic patches match real ones, and the latest is part of ";
+case CONVERGENCE -> "The centre keeps sending images that resemble ";
                 };
         return String.format(
                 Locale.ROOT,

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
+import java.util.stream.IntStream;
 import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.SIDE;
 
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ import org.asyndgan.imaging.image.LabelMap;
  * subtracted. Unknown pixels count as a class. The regions are formed both on the grid and at the image's own size,
  * because resampling leaves a pattern along every border that depends only on the mask. The correlation is weighted towards pixels where the real image has detail, so that noise on an empty
  * background does not hide a copy.
+ *
+ * <p>The real image's strongest edges are left out. Unrelated patients share them, such as a skull or the border of an
+ * X-ray, and they would otherwise decide the correlation alone.
  */
 final class ImageDetail {
 
@@ -35,7 +39,10 @@ final class ImageDetail {
     /** Width of the margin that is ignored, because a shifted copy does not contain those pixels. */
     private static final int BORDER = 3;
 
-    private final short[] regions;
+    /** A place with this many times the mean energy of the image's detail is a strong edge. */
+private static final double EDGE_ENERGY = 2;
+
+private final short[] regions;
 
     /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
     private final float[] edges;
@@ -73,17 +80,29 @@ final class ImageDetail {
         double meanSquare = dot(unweighted, unweighted) / unweighted.length;
         if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
             float[] energy = GreyGrid.blurred(product(unweighted, unweighted), SIDE, 3);
-            for (int y = BORDER; y < SIDE - BORDER; y++) {
+            double maxEnergy = EDGE_ENERGY * meanWhereNotFlat(energy);
+for (int y = BORDER; y < SIDE - BORDER; y++) {
                 for (int p = y * SIDE + BORDER; p < (y + 1) * SIDE - BORDER; p++) {
-                    weights[p] = (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
+                    weights[p] = energy[p] > maxEnergy ? 0 : (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
                 }
             }
         }
         detail = normalised(product(weights, unweighted));
     }
 
-    /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and one-pixel shifts. */
-    double correlation(List<GreyGrid> poses) {
+    private static double meanWhereNotFlat(float[] energy) {
+return IntStream.range(0, energy.length).mapToDouble(p -> energy[p]).filter(value -> value > MIN_DETAIL * MIN_DETAIL).average().orElse(0);
+}
+
+/** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and shifts of up to two pixels. */
+double correlation(List<GreyGrid> poses) {
+GreyGrid aligned = aligned(List.of(aligned(poses)));
+// A strong edge that leaves the patch can mislead the alignment, so the image is also tried as it is.
+return Math.max(correlation(aligned.shifted(0, 0)), correlation(poses.get(0).shifted(0, 0)));
+}
+
+/** Returns the pose whose edges match best, after a shift of up to one pixel. */
+private GreyGrid aligned(List<GreyGrid> poses) {
         GreyGrid bestPose = poses.get(0);
         int bestShift = 0;
         double best = -1;
@@ -97,13 +116,10 @@ final class ImageDetail {
                 }
             }
         }
-        // A strong edge that leaves the patch can mislead the alignment, so the image is also tried as it is.
-        return Math.max(
-                correlation(bestPose.shifted(bestShift / 3 - 1, bestShift % 3 - 1)),
-                correlation(poses.get(0).shifted(0, 0)));
-    }
+return bestPose.moved(bestShift / 3 - 1, bestShift % 3 - 1);
+}
 
-    private double correlation(float[] aligned) {
+private double correlation(float[] aligned) {
         return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
     }
 

@@ -89,12 +89,7 @@ public final class ReconstructionAttack {
 
         /** Returns the real image on the left and the reconstruction on the right, [C, N, 2N]. */
         public FloatTensor sideBySide() {
-            int side = image.dim(2);
-            return FloatTensor.generate(
-                    i -> (i / side % 2 == 0 ? real.image() : image).at(i / (2 * side) * side + i % side),
-                    image.dim(0),
-                    side,
-                    2 * side);
+            return real.image().beside(image);
         }
 
         private FloatTensor detail(FloatTensor of) {

@@ -117,7 +117,7 @@ class CopyCheckTest {
 
     @Test
     void findsACopyOfAnImageWhoseDetailIsNotKept() {
-        int last = CopyCheck.KEPT_DETAILS;
+        int last = ImageIndex.KEPT_DETAILS;
         TexturedSite large = TexturedSite.of(RUN, last + 1);
 
         Optional<Alarm> alarm =

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** The entry point of {@code asyndgan experiment} and {@code gaussians}. */
 @Command(
         name = "asyndgan",
-        subcommands = {ExperimentCommand.class, GaussiansCommand.class})
+        subcommands = {ExperimentCommand.class, GaussiansCommand.class, GuardsCommand.class})
 public final class Experiments {
 
     public static void main(String[] arguments) {
