@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.approval;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
@@ -17,6 +18,11 @@ public record SiteDecisions(AuditLog log) {
     /** The hash that identifies a run, as {@code sha256sum run.json} prints it. */
     public static String sha256(RunSettings run) {
         return Sha256.hex(run.toJson().getBytes(UTF_8));
+    }
+
+    /** The file that shows the two images of a run's latest copy alarm. It lies among the run's networks, and is purged with them. */
+    public Path copyAlarmPicture(String run) {
+        return log.file().resolveSibling(run).resolve("site-" + log.site()).resolve("copy-alarm.png");
     }
 
     /**

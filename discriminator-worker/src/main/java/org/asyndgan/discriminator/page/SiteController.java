@@ -14,6 +14,9 @@ import io.micronaut.http.annotation.Produces;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
@@ -101,6 +105,7 @@ record SiteController(
                 decisions.log().file().toString(),
                 decisions.reviews(),
                 view.refusals(),
+                copyAlarms(),
                 entries.stream()
                         .filter(entry -> entry.type() != AuditEvent.SENT || counted.add(entry.sha256()))
                         .toList());
@@ -136,6 +141,27 @@ record SiteController(
                 : Optional.empty();
     }
 
+    /** Returns the real and the synthetic image of a run's latest copy alarm. */
+    @Get("/api/runs/{run}/copy-alarm.png")
+    @Produces(MediaType.IMAGE_PNG)
+    Optional<byte[]> copyAlarm(@PathVariable String run) throws IOException {
+        return copyAlarms().containsKey(run)
+                ? Optional.of(Files.readAllBytes(decisions.copyAlarmPicture(run)))
+                : Optional.empty();
+    }
+
+    /** The time of the latest copy alarm's picture in epoch milliseconds, for each run that has one. */
+    private Map<String, Long> copyAlarms() {
+        Map<String, Long> times = new TreeMap<>();
+        for (AuditEntry seen : decisions.log().history().openRuns()) {
+            File picture = decisions.copyAlarmPicture(seen.run()).toFile();
+            if (picture.exists()) {
+                times.put(seen.run(), picture.lastModified());
+            }
+        }
+        return times;
+    }
+
     @Post("/api/runs/{run}/approve")
     void approve(@PathVariable String run, @QueryValue String sha256, @QueryValue(defaultValue = "") String by) {
         decisions.approve(run, sha256, author(by));
@@ -164,6 +190,7 @@ record SiteController(
             String file,
             List<RunReview> runs,
             Map<String, String> refusals,
+            Map<String, Long> copyAlarms,
             List<AuditEntry> entries) {}
 
     /**

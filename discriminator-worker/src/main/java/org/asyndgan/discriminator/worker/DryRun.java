@@ -218,7 +218,7 @@ final class DryRun {
                         next -> {},
                         () -> {},
                         published -> {},
-                        alarm -> {})
+                        alarm -> "")
                 .started(0, 0);
         return events;
     }

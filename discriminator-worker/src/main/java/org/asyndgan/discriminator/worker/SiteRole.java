@@ -4,6 +4,7 @@ import io.micronaut.context.annotation.Requires;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.EnumSet;
@@ -19,9 +20,11 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LockFile;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
@@ -50,6 +53,7 @@ import org.asyndgan.runtime.WorkerRole;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
+import org.asyndgan.runtime.page.Drawing;
 import org.asyndgan.runtime.setting.EffectiveSettings;
 import org.asyndgan.runtime.setting.SettingsLine;
 import org.asyndgan.runtime.setting.WorkerArguments;
@@ -436,10 +440,24 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 next -> runs.changing(run, next),
                 runs::sending,
                 new SentCounts(decisions, run, site.masks().count(), sent::count, sent::drafts)::record,
-                alarm -> view.refusedRun(
-                        run.name(),
-                        SiteTelemetry.explain(
-                                alarm, "image " + images.dataset().names().get(alarm.image()))));
+                alarm -> show(alarm, images));
+    }
+
+    /** Saves the two images of an alarm, and puts it on the page. Returns a sentence that leads to them. */
+    private String show(CopyCheck.Alarm alarm, SiteImages images) {
+        RunSettings run = images.run();
+        view.refusedRun(
+                run.name(),
+                SiteTelemetry.explain(alarm, "image " + images.dataset().names().get(alarm.image())));
+        Path file = decisions.copyAlarmPicture(run.name());
+        try {
+            // An earlier alarm's images must not be taken for these.
+            Files.deleteIfExists(file);
+            PrivateFiles.write(file, Drawing.image(alarm.sideBySide(), run.isRgb()));
+            return "Both images are in " + file + ".";
+        } catch (IOException e) {
+            return "The images cannot be saved in " + file + ": " + FileErrors.reason(e) + ".";
+        }
     }
 
     private DenoiserTraining openDenoiser(RunContext context, OpenRun open) {

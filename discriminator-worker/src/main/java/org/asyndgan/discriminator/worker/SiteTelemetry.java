@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
@@ -81,7 +82,7 @@ final class SiteTelemetry implements SiteObserver {
     private final Consumer<Participation> onChange;
     private final Runnable onSending;
     private final LongConsumer onSent;
-    private final Consumer<CopyCheck.Alarm> onAlarm;
+    private final Function<CopyCheck.Alarm, String> onAlarm;
     private long answers;
 
     /** Creates the telemetry. {@code onSent} receives the published event count at each snapshot and at the end. */
@@ -93,7 +94,7 @@ final class SiteTelemetry implements SiteObserver {
             Consumer<Participation> onChange,
             Runnable onSending,
             LongConsumer onSent,
-            Consumer<CopyCheck.Alarm> onAlarm) {
+            Function<CopyCheck.Alarm, String> onAlarm) {
         this.properties = properties;
         this.telemetry = telemetry;
         this.view = view;
@@ -198,10 +199,10 @@ final class SiteTelemetry implements SiteObserver {
     /** Publishes only the error code. The name of the image appears only on the site's page. */
     @Override
     public void copyAlarm(CopyCheck.Alarm alarm) {
-        onAlarm.accept(alarm);
+        String whereToLook = onAlarm.apply(alarm);
         event(COPY_ALARM)
                 .with("code", ErrorCode.COPY_ALARM)
-                .local("reason", explain(alarm, "a real image, which the site's page shows"))
+                .local("reason", explain(alarm, "a real image, which the site's page shows") + " " + whereToLook)
                 .emit();
     }
 
@@ -211,7 +212,7 @@ final class SiteTelemetry implements SiteObserver {
                 switch (alarm.kind()) {
                     case COPY -> "A synthetic image is a near copy of ";
                     case MATCH_RATE -> "Too many synthetic patches match real ones, and the latest is part of ";
-case CONVERGENCE -> "The centre keeps sending images that resemble ";
+                    case CONVERGENCE -> "The centre keeps sending images that resemble ";
                 };
         return String.format(
                 Locale.ROOT,

@@ -37,12 +37,20 @@ function examples(review) {
   return [element('p', 'Examples of the masks that would leave the site, the most detailed first:'), image];
 }
 
+function copyAlarm(review, time) {
+  const image = element('img');
+  image.src = `api/runs/${review.run}/copy-alarm.png?time=${time}`;
+  image.alt = 'The two images of the copy alarm';
+  image.height = 256;
+  return [element('p', 'The latest copy alarm. Your image is on the left, and the synthetic one, which may be flipped, on the right:'), image];
+}
+
 /** Whether a run cannot go on until a person acts. A state is a label, optionally followed by a colon and a reason. */
 export function needsPerson(review) {
   return /^(awaiting approval|paused: (?!paused by)|failed|left: cannot|declined\. )/.test(review.state);
 }
 
-function card(review, refusal, decide) {
+function card(review, refusal, alarmTime, decide) {
   const buttons = element('div', undefined, 'tools');
   if (review.isApprovable) buttons.append(button('Approve', () => decide('approve', review)));
   if (review.isDeclinable) buttons.append(button('Decline', () => decide('decline', review)));
@@ -53,6 +61,7 @@ function card(review, refusal, decide) {
     `Run ${review.run} – ${review.state}`,
     list(review.summary.split('\n')),
     ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
+    ...(alarmTime ? copyAlarm(review, alarmTime) : []),
     ...(review.state.includes('cannot load') ? [element('p', 'The site tries again every few minutes, and at once if you restart its worker.')] : []),
     ...(review.isApprovable ? examples(review) : []),
     element('p', comparison),
@@ -79,10 +88,10 @@ function row(entry) {
 export function showAudit(audit, decide) {
   find('no-run').hidden = audit.runs.length > 0;
   for (const review of audit.runs.toReversed()) {
-    const key = JSON.stringify([review, audit.refusals[review.run]]);
+    const key = JSON.stringify([review, audit.refusals[review.run], audit.copyAlarms?.[review.run]]);
     const shown = cards.get(review.run);
     if (shown?.key === key) continue;
-    const node = card(review, audit.refusals[review.run], decide);
+    const node = card(review, audit.refusals[review.run], audit.copyAlarms?.[review.run], decide);
     if (shown) shown.node.replaceWith(node); else find('runs').prepend(node);
     cards.set(review.run, { key, node });
   }

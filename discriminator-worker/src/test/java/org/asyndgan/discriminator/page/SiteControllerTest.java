@@ -11,9 +11,11 @@ import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.HttpClientResponseException;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
@@ -79,6 +81,20 @@ class SiteControllerTest {
         shown.releaseImages();
 
         assertThat(controller.reconstruction(3, "real")).isEmpty();
+    }
+
+    @Test
+    void servesThePictureOfACopyAlarmFromTheStateFolder() throws IOException {
+        decisions
+                .log()
+                .append(AuditEntry.of(AuditEvent.SEEN, AuditEntry.WORKER, "").about("alarmed", "def"));
+        String address = "/api/runs/alarmed/copy-alarm.png";
+        assertThat(send(HttpRequest.GET(address)).code()).isEqualTo(404);
+
+        PrivateFiles.write(decisions.copyAlarmPicture("alarmed"), new byte[] {1, 2});
+
+        assertThat(client.toBlocking().retrieve("/api/audit")).contains("\"copyAlarms\":{\"alarmed\":");
+        assertThat(client.toBlocking().retrieve(address, byte[].class)).containsExactly(1, 2);
     }
 
     @Test

@@ -86,6 +86,6 @@ class SiteTelemetryTest {
                 next -> {},
                 () -> {},
                 published -> {},
-                alarm -> {});
+                alarm -> "");
     }
 }

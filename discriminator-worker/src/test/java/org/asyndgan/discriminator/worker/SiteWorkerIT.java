@@ -510,6 +510,7 @@ class SiteWorkerIT {
         assertThat(read(link.topics(run).events(MERCY)).toString()).doesNotContain("correlation");
         AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
         assertThat(Files.readString(audit.file())).contains("ADG-450");
+        assertThat(new SiteDecisions(audit).copyAlarmPicture(run.name())).isNotEmptyFile();
 
         audit.append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         restarted.until(() -> answers(run).size() == 3);

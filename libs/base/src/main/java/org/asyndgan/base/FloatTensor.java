@@ -233,13 +233,17 @@ public final class FloatTensor {
 
     /** Compares shapes and values bitwise. */
     /** Returns this image on the left and another of the same shape [C, H, W] on the right, [C, H, 2W]. */
-public FloatTensor beside(FloatTensor right) {
-int width = dim(2);
-return generate(i -> (i / width % 2 == 0 ? this : right).at(i / (2 * width) * width + i % width), dim(0), dim(1), 2 * width);
-}
+    public FloatTensor beside(FloatTensor right) {
+        int width = dim(2);
+        return generate(
+                i -> (i / width % 2 == 0 ? this : right).at(i / (2 * width) * width + i % width),
+                dim(0),
+                dim(1),
+                2 * width);
+    }
 
-@Override
-public boolean equals(Object other) {
+    @Override
+    public boolean equals(Object other) {
         return other instanceof FloatTensor that
                 && Arrays.equals(shape, that.shape)
                 && Arrays.equals(values, that.values);

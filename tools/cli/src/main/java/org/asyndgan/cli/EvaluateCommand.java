@@ -15,8 +15,11 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.run.DatasetCopies;
 import org.asyndgan.cli.run.RealReferences;
+import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.AnnotationSurvey;
@@ -41,6 +44,7 @@ import picocli.CommandLine.Option;
         name = "evaluate",
         description = {
             "Compares U-Nets trained on your own images, on a synthetic data set and on both, on your held-out patients.",
+            "Also looks for copies of your training images in the data set.",
             "Connects to nothing. Finished U-Nets are skipped when the command is repeated."
         },
         footer = "  ./asyndgan evaluate --synthetic synthetic --data /data/mercy --out evaluation")
@@ -98,10 +102,17 @@ public final class EvaluateCommand implements Runnable {
 
             List<UNetScore> scores;
             String pictures;
+            DatasetCopies copies;
             Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
             try {
                 var real =
                         SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
+                copies = DatasetCopies.find(
+                        settings.run(),
+                        samples,
+                        trainingSites(settings, images),
+                        cache.path().resolve("copies"),
+                        screen);
                 scores = train(new Comparison(settings, set -> cache, real), settings, samples, screen);
                 var shown = real.trainingBySite().isEmpty() ? real.examples() : real.trainingBySite();
                 pictures = RealReferences.of(shown, settings.run()).picturesBeside(samples, settings.run());
@@ -110,14 +121,27 @@ public final class EvaluateCommand implements Runnable {
             }
             RunReport report = RunReport.of(
                             settings.run(), Map.of("data", data.toString(), "synthetic", identity), start, scores)
-                    .withAlarms(alarms(settings.run().segmentation().steps()));
+                    .withAlarms(alarms(settings.run().segmentation().steps()))
+                    .withAlarms(copies.alarms());
             RunFolder folder = new RunFolder(out);
-            report.writeTo(folder, pictures + Html.note(SPLIT), "");
+            report.writeTo(folder, pictures + Html.note(copies.description()) + Html.note(SPLIT), "");
             screen.stage("Done: " + folder.report());
             report.utility().markdown().lines().forEach(screen::note);
             screen.note(report.verdict());
+            if (copies.alarms().isEmpty()) {
+                screen.note(copies.description());
+            }
             screen.note(SPLIT);
         }
+    }
+
+    /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */
+    private static List<SiteDataset> trainingSites(ExperimentSettings settings, Path cache) {
+        RunSettings run = settings.run();
+        return settings.siteFolders().stream()
+                .map(site -> new CaseCache(cache.resolve(site.name() + ".copies"))
+                        .load(site, run.classTable(), run.dataset()))
+                .toList();
     }
 
     static List<String> alarms(long uNetSteps) {

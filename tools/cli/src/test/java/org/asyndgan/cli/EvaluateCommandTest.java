@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.report.TestSamples;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +54,7 @@ class EvaluateCommandTest {
                         "too few test patients",
                         "alt=\"real\"",
                         "alt=\"synthetic\"",
+                        "no copy was found",
                         "held out during the run",
                         "Dice on own patients")
                 .doesNotContain("Dice on other sites", "helps");
@@ -59,6 +63,22 @@ class EvaluateCommandTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
                 .contains("ADG-623", "synthetic was");
+    }
+
+    @Test
+    void findsACopyOfATrainingImageAndShowsIt() throws IOException {
+        RunSettings run =
+                RUN.with(Map.of("image.size", 32, "image.labels", List.of(0, 255), "image.channels", Modality.RGB));
+        Path site = Path.of("../../samples/nuclei/fluorescence-b");
+        SiteDataset real = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
+        Path dataset = Files.createDirectory(root.resolve("synthetic"));
+        new SyntheticFolder(dataset).writeSamples(List.of(real.testSamples().get(0), real.sample(3, 0)), run);
+
+        List<String> printed = TinyTraining.printedBy(
+                "evaluate", "--synthetic=" + dataset, "--data=" + site, "--out=" + root.resolve("out"));
+
+        assertThat(printed).anyMatch(line -> line.contains("1 of them is a near copy"));
+        assertThat(root.resolve("out/results/copies").toFile().list()).containsExactly("image-1.png");
     }
 
     @Test

@@ -65,7 +65,7 @@ class LocalRunIT {
 
         assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
                 .content()
-                .contains(result);
+                .contains(result, "no copy was found");
         assertThat(report().at("/training/copyCheck").asText()).contains(result);
     }
 

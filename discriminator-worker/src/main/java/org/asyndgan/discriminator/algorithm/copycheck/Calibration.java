@@ -1,24 +1,7 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
-import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.MaskUse;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.base.FloatTensor;
-import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
-import java.util.stream.IntStream;
 import java.util.Arrays;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.ArrayList;
+
 /**
  * How close unrelated patients come to each other at one site, in one channel.
  *
@@ -30,39 +13,39 @@ import java.util.ArrayList;
  */
 record Calibration(double copyThreshold, double resemblanceThreshold, double matchRate) {
 
-/** The correlation from which two images match. */
-static final double MATCH = 0.8;
+    /** The correlation from which two images match. */
+    static final double MATCH = 0.8;
 
-private static final double MAX_COPY_THRESHOLD = 0.9;
+    private static final double MAX_COPY_THRESHOLD = 0.9;
 
-/** A run has many more images than the calibration, so its closest one comes closer. */
-private static final double MARGIN = 0.1;
+    /** A run has many more images than the calibration, so its closest one comes closer. */
+    private static final double MARGIN = 0.1;
 
-private static final double MIN_RESEMBLANCE = 0.5;
-private static final double MAX_MATCH_RATE = 0.25;
+    private static final double MIN_RESEMBLANCE = 0.5;
+    private static final double MAX_MATCH_RATE = 0.25;
 
-/** The normal quantile of a one-sided 99 % bound. */
-private static final double Z = 2.326;
+    /** The normal quantile of a one-sided 99 % bound. */
+    private static final double Z = 2.326;
 
-/** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */
-static Calibration of(double... nearest) {
-double[] sorted = Arrays.stream(nearest).sorted().toArray();
-int last = sorted.length - 1;
-long matches = Arrays.stream(sorted).filter(value -> value >= MATCH).count();
-return new Calibration(
- Math.min(MAX_COPY_THRESHOLD, Math.max(MATCH, sorted[last] + MARGIN)),
- Math.min(MATCH, Math.max(MIN_RESEMBLANCE, sorted[last * 9 / 10])),
- Math.min(MAX_MATCH_RATE, wilsonUpperBound((double) matches, sorted.length)));
-}
+    /** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */
+    static Calibration of(double... nearest) {
+        double[] sorted = Arrays.stream(nearest).sorted().toArray();
+        int last = sorted.length - 1;
+        long matches = Arrays.stream(sorted).filter(value -> value >= MATCH).count();
+        return new Calibration(
+                Math.min(MAX_COPY_THRESHOLD, Math.max(MATCH, sorted[last] + MARGIN)),
+                Math.min(MATCH, Math.max(MIN_RESEMBLANCE, sorted[last * 9 / 10])),
+                Math.min(MAX_MATCH_RATE, wilsonUpperBound((double) matches, sorted.length)));
+    }
 
-private static double wilsonUpperBound(double successes, int trials) {
-double spread = Z * Math.sqrt(successes * (trials - successes) / trials + Z * Z / 4);
-return (successes + Z * Z / 2 + spread) / (trials + Z * Z);
-}
+    private static double wilsonUpperBound(double successes, int trials) {
+        double spread = Z * Math.sqrt(successes * (trials - successes) / trials + Z * Z / 4);
+        return (successes + Z * Z / 2 + spread) / (trials + Z * Z);
+    }
 
-/** The log-likelihood ratio of one patch, for a generator that matches at the rate √p against one that matches at p. */
-double evidence(boolean isMatch) {
-double copying = Math.sqrt(matchRate);
-return Math.log(isMatch ? copying / matchRate : (1 - copying) / (1 - matchRate));
-}
+    /** The log-likelihood ratio of one patch, for a generator that matches at the rate √p against one that matches at p. */
+    double evidence(boolean isMatch) {
+        double copying = Math.sqrt(matchRate);
+        return Math.log(isMatch ? copying / matchRate : (1 - copying) / (1 - matchRate));
+    }
 }

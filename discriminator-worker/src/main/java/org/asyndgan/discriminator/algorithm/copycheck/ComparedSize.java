@@ -11,13 +11,15 @@ import org.asyndgan.protocol.RunSettings;
  * @param size the side of a whole real image, in pixels
  * @param patch the side of a batch's images, at most {@code size}
  */
-record ComparedSize( int size, int patch) {
+record ComparedSize(int size, int patch) {
 
     static ComparedSize ofPatches(RunSettings run) {
-        return new ComparedSize( run.image().size(), run.patchSize());
+        return new ComparedSize(run.image().size(), run.patchSize());
     }
 
-    static ComparedSize whole(int size) { return new ComparedSize(size, size); }
+    static ComparedSize whole(int size) {
+        return new ComparedSize(size, size);
+    }
 
     boolean isWhole() {
         return patch == size;

@@ -1,29 +1,18 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
-import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder.Finding;
-import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Seed;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder.Finding;
+import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
-import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticBatch;
 
@@ -49,141 +38,182 @@ import org.asyndgan.protocol.SyntheticBatch;
  */
 public final class CopyCheck {
 
-private static final double MAX_EVIDENCE = 20;
+    private static final double MAX_EVIDENCE = 20;
 
-/** Number of recent similar images for one mask that raises an alarm. Uniform mask use averages at most 2. */
-private static final int CONVERGING_IMAGES = 16;
+    /** Number of recent similar images for one mask that raises an alarm. Uniform mask use averages at most 2. */
+    private static final int CONVERGING_IMAGES = 16;
 
-private final RunSettings run;
-private final SharedMasks masks;
-private final List<String> patients;
-private final CopyFinder ofPatches;
+    private final RunSettings run;
+    private final SharedMasks masks;
+    private final List<String> patients;
+    private final CopyFinder ofPatches;
 
-/** Built at the first draft batch, and shared with restarted checks. */
-private final AtomicReference<CopyFinder> ofDrafts;
+    /** Built at the first draft batch, and shared with restarted checks. */
+    private final AtomicReference<CopyFinder> ofDrafts;
 
-/** The CUSUM sums that are above 0. */
-private final Map<String, Double> evidence = new HashMap<>();
+    /** The CUSUM sums that are above 0. */
+    private final Map<String, Double> evidence = new HashMap<>();
 
-/** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
-private final Map<String, Integer> resemblances = new HashMap<>();
+    /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
+    private final Map<String, Integer> resemblances = new HashMap<>();
 
-private long images;
-private long alarms;
-private double closest;
-private double threshold = Calibration.MATCH;
+    private long images;
+    private long alarms;
+    private double closest;
+    private double threshold = Calibration.MATCH;
 
-private CopyCheck(RunSettings run, SharedMasks masks, List<String> patients, CopyFinder ofPatches, AtomicReference<CopyFinder> ofDrafts) {
-this.run = run; this.masks = masks; this.patients = patients; this.ofPatches = ofPatches; this.ofDrafts = ofDrafts;
-}
+    private CopyCheck(
+            RunSettings run,
+            SharedMasks masks,
+            List<String> patients,
+            CopyFinder ofPatches,
+            AtomicReference<CopyFinder> ofDrafts) {
+        this.run = run;
+        this.masks = masks;
+        this.patients = patients;
+        this.ofPatches = ofPatches;
+        this.ofDrafts = ofDrafts;
+    }
 
-/**
- * Indexes the real images and calibrates the check on them, in time and memory linear in the number of masks.
- *
- * @param patients the patient of each training image, in data set order; empty if the patients are unknown
- * @return empty if the mode is {@link Mode#OFF}
- */
-public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
-if (mode == Mode.OFF) { return Optional.empty(); }
-var ofPatches = new CopyFinder(run, masks, patients, ComparedSize.ofPatches(run), masks::wholeSample);
-return Optional.of(new CopyCheck(run, masks, patients, ofPatches, new AtomicReference<>()));
-}
+    /**
+     * Indexes the real images and calibrates the check on them, in time and memory linear in the number of masks.
+     *
+     * @param patients the patient of each training image, in data set order; empty if the patients are unknown
+     * @return empty if the mode is {@link Mode#OFF}
+     */
+    public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
+        if (mode == Mode.OFF) {
+            return Optional.empty();
+        }
+        var ofPatches = new CopyFinder(run, masks, patients, ComparedSize.ofPatches(run), masks::wholeSample);
+        return Optional.of(new CopyCheck(run, masks, patients, ofPatches, new AtomicReference<>()));
+    }
 
-/** Returns a check that shares this one's index and calibration, but has seen no batch. */
-public CopyCheck restarted() { return new CopyCheck(run, masks, patients, ofPatches, ofDrafts); }
+    /** Returns a check that shares this one's index and calibration, but has seen no batch. */
+    public CopyCheck restarted() {
+        return new CopyCheck(run, masks, patients, ofPatches, ofDrafts);
+    }
 
-/**
- * Checks all images of a batch and counts them in the {@link #summary}.
- *
- * @param batch a batch that the discriminator accepts, or a draft batch with the denoised images
- * @return the alarm with the highest correlation, if there is any
- */
-public Optional<Alarm> check(SyntheticBatch batch) {
-Optional<Alarm> alarm = judge(compare(batch));
-alarms += alarm.isPresent() ? 1 : 0;
-return alarm;
-}
+    /**
+     * Checks all images of a batch and counts them in the {@link #summary}.
+     *
+     * @param batch a batch that the discriminator accepts, or a draft batch with the denoised images
+     * @return the alarm with the highest correlation, if there is any
+     */
+    public Optional<Alarm> check(SyntheticBatch batch) {
+        Optional<Alarm> alarm = judge(compare(batch));
+        alarms += alarm.isPresent() ? 1 : 0;
+        return alarm;
+    }
 
-/** Checks a replayed batch, to rebuild the {@link State}. Returns whether the site may answer it. */
-public boolean passesAgain(SyntheticBatch batch) { return judge(compare(batch)).isEmpty(); }
+    /** Checks a replayed batch, to rebuild the {@link State}. Returns whether the site may answer it. */
+    public boolean passesAgain(SyntheticBatch batch) {
+        return judge(compare(batch)).isEmpty();
+    }
 
-/** The costly half of a {@link #check}. Its result does not depend on earlier batches. */
-public ComparedBatch compare(SyntheticBatch batch) {
-if (batch.isDraft() && ofDrafts.get() == null) {
- ofDrafts.set(new CopyFinder(run, masks, patients, ComparedSize.whole(run.draftSize()), masks::draftSample));
-}
-CopyFinder finder = batch.isDraft() ? ofDrafts.get() : ofPatches;
-List<TrainingSample> samples = batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
-List<List<Finding>> rows = new ArrayList<>();
-for (int row = 0; row < batch.size(); row++) { rows.add(finder.compare(samples.get(row), batch.masks().get(row))); }
-return new ComparedBatch(batch.isDraft(), rows);
-}
+    /** The costly half of a {@link #check}. Its result does not depend on earlier batches. */
+    public ComparedBatch compare(SyntheticBatch batch) {
+        if (batch.isDraft() && ofDrafts.get() == null) {
+            ofDrafts.set(new CopyFinder(run, masks, patients, ComparedSize.whole(run.draftSize()), masks::draftSample));
+        }
+        CopyFinder finder = batch.isDraft() ? ofDrafts.get() : ofPatches;
+        List<TrainingSample> samples =
+                batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
+        List<List<Finding>> rows = new ArrayList<>();
+        for (int row = 0; row < batch.size(); row++) {
+            rows.add(finder.compare(samples.get(row), batch.masks().get(row)));
+        }
+        return new ComparedBatch(batch.isDraft(), rows);
+    }
 
-/** The other half of a {@link #check}: adds a batch to the evidence of the run. */
-public Optional<Alarm> judge(ComparedBatch batch) {
-List<Alarm> raised = new ArrayList<>();
-for (List<Finding> row : batch.rows) {
- for (Finding finding : row) {
-  if (finding.closest().correlation() > closest) { closest = finding.closest().correlation(); threshold = finding.threshold(); }
-  Optional<Alarm> copy = finding.isWhole() ? finding.wholeCopy() : testMatchRate(finding);
-  copy.or(() -> batch.isDraft ? Optional.empty() : testConvergence(finding)).ifPresent(raised::add);
- }
- // Draft batches must not let the centre clear the counts.
- if (!batch.isDraft && ++images % masks.count() == 0) {
-  resemblances.replaceAll((id, count) -> count / 2);
-  resemblances.values().removeIf(count -> count == 0);
- }
-}
-return raised.stream().max(Comparator.comparingDouble(Alarm::correlation));
-}
+    /** The other half of a {@link #check}: adds a batch to the evidence of the run. */
+    public Optional<Alarm> judge(ComparedBatch batch) {
+        List<Alarm> raised = new ArrayList<>();
+        for (List<Finding> row : batch.rows) {
+            for (Finding finding : row) {
+                if (finding.closest().correlation() > closest) {
+                    closest = finding.closest().correlation();
+                    threshold = finding.threshold();
+                }
+                Optional<Alarm> copy = finding.isWhole() ? finding.wholeCopy() : testMatchRate(finding);
+                copy.or(() -> batch.isDraft ? Optional.empty() : testConvergence(finding))
+                        .ifPresent(raised::add);
+            }
+            // Draft batches must not let the centre clear the counts.
+            if (!batch.isDraft && ++images % masks.count() == 0) {
+                resemblances.replaceAll((id, count) -> count / 2);
+                resemblances.values().removeIf(count -> count == 0);
+            }
+        }
+        return raised.stream().max(Comparator.comparingDouble(Alarm::correlation));
+    }
 
-private Optional<Alarm> testMatchRate(Finding finding) {
-Match match = finding.closest();
-boolean isMatch = match.correlation() >= Calibration.MATCH;
-boolean overall = addEvidence(finding, "all", isMatch);
-boolean ofPatient = addEvidence(finding, "patient " + finding.patient(), isMatch && match.patient().equals(finding.patient()));
-return overall || ofPatient ? Optional.of(finding.alarm(Kind.MATCH_RATE, match, Calibration.MATCH)) : Optional.empty();
-}
+    private Optional<Alarm> testMatchRate(Finding finding) {
+        Match match = finding.closest();
+        boolean isMatch = match.correlation() >= Calibration.MATCH;
+        boolean overall = addEvidence(finding, "all", isMatch);
+        boolean ofPatient = addEvidence(
+                finding,
+                "patient " + finding.patient(),
+                isMatch && match.patient().equals(finding.patient()));
+        return overall || ofPatient
+                ? Optional.of(finding.alarm(Kind.MATCH_RATE, match, Calibration.MATCH))
+                : Optional.empty();
+    }
 
-/** Returns whether the sum has reached its limit. It then starts again, for a site that is resumed. */
-private boolean addEvidence(Finding finding, String subject, boolean isMatch) {
-String key = subject + "/" + finding.channel();
-double sum = evidence.merge(key, finding.calibration().evidence(isMatch), Double::sum);
-if (sum <= 0 || sum >= MAX_EVIDENCE) { evidence.remove(key); }
-return sum >= MAX_EVIDENCE;
-}
+    /** Returns whether the sum has reached its limit. It then starts again, for a site that is resumed. */
+    private boolean addEvidence(Finding finding, String subject, boolean isMatch) {
+        String key = subject + "/" + finding.channel();
+        double sum = evidence.merge(key, finding.calibration().evidence(isMatch), Double::sum);
+        if (sum <= 0 || sum >= MAX_EVIDENCE) {
+            evidence.remove(key);
+        }
+        return sum >= MAX_EVIDENCE;
+    }
 
-private Optional<Alarm> testConvergence(Finding finding) {
-double limit = finding.calibration().resemblanceThreshold();
-Optional<Match> own = finding.matches().stream().filter(match -> match.mask().equals(finding.mask()) && match.correlation() >= limit).findAny();
-String view = finding.mask() + "/" + finding.channel();
-if (own.isEmpty() || resemblances.merge(view, 1, Integer::sum) < CONVERGING_IMAGES) { return Optional.empty(); }
-resemblances.remove(view);
-return Optional.of(finding.alarm(Kind.CONVERGENCE, own.get(), limit));
-}
+    private Optional<Alarm> testConvergence(Finding finding) {
+        double limit = finding.calibration().resemblanceThreshold();
+        Optional<Match> own = finding.matches().stream()
+                .filter(match -> match.mask().equals(finding.mask()) && match.correlation() >= limit)
+                .findAny();
+        String view = finding.mask() + "/" + finding.channel();
+        if (own.isEmpty() || resemblances.merge(view, 1, Integer::sum) < CONVERGING_IMAGES) {
+            return Optional.empty();
+        }
+        resemblances.remove(view);
+        return Optional.of(finding.alarm(Kind.CONVERGENCE, own.get(), limit));
+    }
 
-public State state() { return new State(images, Map.copyOf(resemblances), Map.copyOf(evidence)); }
+    public State state() {
+        return new State(images, Map.copyOf(resemblances), Map.copyOf(evidence));
+    }
 
-public void restore(State state) {
-images = state.images();
-resemblances.clear();
-resemblances.putAll(state.resemblances());
-evidence.clear();
-evidence.putAll(state.evidence());
-}
+    public void restore(State state) {
+        images = state.images();
+        resemblances.clear();
+        resemblances.putAll(state.resemblances());
+        evidence.clear();
+        evidence.putAll(state.evidence());
+    }
 
-/** Whether most images are too empty to be compared, as after a run has shrunk them. Needs no index. */
-public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) { return ImageIndex.wouldSkipMostImages(run, masks); }
+    /** Whether most images are too empty to be compared, as after a run has shrunk them. Needs no index. */
+    public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) {
+        return ImageIndex.wouldSkipMostImages(run, masks);
+    }
 
-public CopyCheckStatus status() {
-if (alarms > 0) { return CopyCheckStatus.ALARM; }
-return ofPatches.skipsMostImages() ? CopyCheckStatus.OFF : CopyCheckStatus.NO_ALARM;
-}
+    public CopyCheckStatus status() {
+        if (alarms > 0) {
+            return CopyCheckStatus.ALARM;
+        }
+        return ofPatches.skipsMostImages() ? CopyCheckStatus.OFF : CopyCheckStatus.NO_ALARM;
+    }
 
-/** Returns the results of all checks that this instance has made so far. */
-public Summary summary() { return new Summary(images, alarms, closest, threshold); }
+    /** Returns the results of all checks that this instance has made so far. */
+    public Summary summary() {
+        return new Summary(images, alarms, closest, threshold);
+    }
 
-/** What a site does about an alarm. */
+    /** What a site does about an alarm. */
     public enum Mode {
         /** Refuses the batch and pauses until an operator resumes the site. */
         PAUSE,
@@ -194,9 +224,9 @@ public Summary summary() { return new Summary(images, alarms, closest, threshold
     /** Why an alarm was raised. */
     public enum Kind {
         /** One whole synthetic image is much closer to a real one than other patients are. */
-COPY,
-/** Synthetic patches match real ones significantly more often than other patients' patches do. */
-MATCH_RATE,
+        COPY,
+        /** Synthetic patches match real ones significantly more often than other patients' patches do. */
+        MATCH_RATE,
         /** Many recent synthetic images have one patient's mask and resemble that patient's image. */
         CONVERGENCE
     }
@@ -208,7 +238,7 @@ MATCH_RATE,
      * @param correlation the correlation of the detail that the mask does not explain, from {@code threshold} to 1
      * @param sideBySide the real image or patch on the left, and the synthetic one on the right; [C, N, 2N] in [−1, 1]
      */
-public record Alarm(Kind kind, int image, double correlation, double threshold, FloatTensor sideBySide) {}
+    public record Alarm(Kind kind, int image, double correlation, double threshold, FloatTensor sideBySide) {}
 
     /**
      * The results of a check so far.
@@ -231,11 +261,14 @@ public record Alarm(Kind kind, int image, double correlation, double threshold, 
     }
 
     /** The real images that are closest to each image of a batch. */
-public static final class ComparedBatch {
+    public static final class ComparedBatch {
 
-private final boolean isDraft;
-private final List<List<Finding>> rows;
+        private final boolean isDraft;
+        private final List<List<Finding>> rows;
 
-private ComparedBatch(boolean isDraft, List<List<Finding>> rows) { this.isDraft = isDraft; this.rows = rows; }
-}
+        private ComparedBatch(boolean isDraft, List<List<Finding>> rows) {
+            this.isDraft = isDraft;
+            this.rows = rows;
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
-import java.util.stream.IntStream;
 import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.SIDE;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -31,7 +31,10 @@ final class ImageDetail {
     /** Border pixels are grouped by how many of their 8 neighbours are in other classes, the rest by depth. */
     private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
 
-    private static final int MAX_REGIONS = 2 * (LabelMap.MAX_CLASSES + 1) * REGIONS_PER_BORDER;
+    /** The region of the pixels that are left out. It follows those of the classes. */
+    private static final short STRONG_EDGE = 2 * (LabelMap.MAX_CLASSES + 1) * REGIONS_PER_BORDER;
+
+    private static final int MAX_REGIONS = STRONG_EDGE + 1;
 
     /** Detail whose root mean square is below this value (a tenth of a grey level) is treated as rounding noise. */
     private static final double MIN_DETAIL = 0.1 / 127.5;
@@ -40,9 +43,9 @@ final class ImageDetail {
     private static final int BORDER = 3;
 
     /** A place with this many times the mean energy of the image's detail is a strong edge. */
-private static final double EDGE_ENERGY = 2;
+    private static final double EDGE_ENERGY = 2;
 
-private final short[] regions;
+    private final short[] regions;
 
     /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
     private final float[] edges;
@@ -69,40 +72,68 @@ private final short[] regions;
         regions = regions(onGrid, SIDE);
         float[] pixels = GreyGrid.resampled(real.image(), firstChannel, channels, SIDE);
         edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
+        List<float[]> fromMask = new ArrayList<>();
         if (size != SIDE) {
             float[] means =
                     regionMeans(GreyGrid.resampled(real.image(), firstChannel, channels, size), regions(classes, size));
-            maskResponses.add(
-                    normalised(beyondMask(GreyGrid.resampled(FloatTensor.adopt(means, 1, size, size), 0, 1, SIDE))));
+            fromMask.add(GreyGrid.resampled(FloatTensor.adopt(means, 1, size, size), 0, 1, SIDE));
         }
-        maskResponses.add(normalised(beyondMask(regionMeans(pixels, regions))));
+        fromMask.add(regionMeans(pixels, regions));
+        fitResponses(fromMask);
+        markStrongEdges(energy(beyondMask(pixels)));
+        // Otherwise the edges would remain in the region means and the responses that are subtracted elsewhere.
+        fitResponses(fromMask);
         float[] unweighted = beyondMask(pixels);
         double meanSquare = dot(unweighted, unweighted) / unweighted.length;
         if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
-            float[] energy = GreyGrid.blurred(product(unweighted, unweighted), SIDE, 3);
-            double maxEnergy = EDGE_ENERGY * meanWhereNotFlat(energy);
-for (int y = BORDER; y < SIDE - BORDER; y++) {
+            float[] energy = energy(unweighted);
+            for (int y = BORDER; y < SIDE - BORDER; y++) {
                 for (int p = y * SIDE + BORDER; p < (y + 1) * SIDE - BORDER; p++) {
-                    weights[p] = energy[p] > maxEnergy ? 0 : (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
+                    weights[p] = (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
                 }
             }
         }
         detail = normalised(product(weights, unweighted));
     }
 
-    private static double meanWhereNotFlat(float[] energy) {
-return IntStream.range(0, energy.length).mapToDouble(p -> energy[p]).filter(value -> value > MIN_DETAIL * MIN_DETAIL).average().orElse(0);
-}
+    private void fitResponses(List<float[]> fromMask) {
+        maskResponses.clear();
+        fromMask.forEach(image -> maskResponses.add(normalised(beyondMask(image))));
+    }
 
-/** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and shifts of up to two pixels. */
-double correlation(List<GreyGrid> poses) {
-GreyGrid aligned = aligned(List.of(aligned(poses)));
-// A strong edge that leaves the patch can mislead the alignment, so the image is also tried as it is.
-return Math.max(correlation(aligned.shifted(0, 0)), correlation(poses.get(0).shifted(0, 0)));
-}
+    private static float[] energy(float[] detail) {
+        return GreyGrid.blurred(product(detail, detail), SIDE, 3);
+    }
 
-/** Returns the pose whose edges match best, after a shift of up to one pixel. */
-private GreyGrid aligned(List<GreyGrid> poses) {
+    private void markStrongEdges(float[] energy) {
+        double meanWhereNotFlat = IntStream.range(0, energy.length)
+                .mapToDouble(p -> energy[p])
+                .filter(value -> value > MIN_DETAIL * MIN_DETAIL)
+                .average()
+                .orElse(0);
+        float[] isStrong = new float[energy.length];
+        for (int p = 0; p < energy.length; p++) {
+            isStrong[p] = energy[p] > EDGE_ENERGY * meanWhereNotFlat ? 1 : 0;
+        }
+        // The filter's response to an edge is still strong in the neighbouring pixels.
+        float[] shareOfNeighbours = GreyGrid.blurred(isStrong, SIDE, 1);
+        for (int p = 0; p < energy.length; p++) {
+            if (Math.round(9 * shareOfNeighbours[p]) > 0) {
+                regions[p] = STRONG_EDGE;
+            }
+        }
+    }
+
+    /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and shifts of up to two pixels. */
+    double correlation(List<GreyGrid> poses) {
+        GreyGrid aligned = aligned(List.of(aligned(poses)));
+        // A strong edge that leaves the patch can mislead the alignment, so the image is also tried as it is.
+        return Math.max(
+                correlation(aligned.shifted(0, 0)), correlation(poses.get(0).shifted(0, 0)));
+    }
+
+    /** Returns the pose whose edges match best, after a shift of up to one pixel. */
+    private GreyGrid aligned(List<GreyGrid> poses) {
         GreyGrid bestPose = poses.get(0);
         int bestShift = 0;
         double best = -1;
@@ -116,10 +147,10 @@ private GreyGrid aligned(List<GreyGrid> poses) {
                 }
             }
         }
-return bestPose.moved(bestShift / 3 - 1, bestShift % 3 - 1);
-}
+        return bestPose.moved(bestShift / 3 - 1, bestShift % 3 - 1);
+    }
 
-private double correlation(float[] aligned) {
+    private double correlation(float[] aligned) {
         return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
     }
 
@@ -131,9 +162,12 @@ private double correlation(float[] aligned) {
         return rest;
     }
 
-    /** The band-pass filtered image, minus its mean in each region. */
+    /** The band-pass filtered image, minus its mean in each region; 0 at strong edges. */
     private float[] filtered(float[] pixels) {
         float[] band = GreyGrid.highPass(GreyGrid.blurred(pixels, SIDE, 1), SIDE);
+        for (int p = 0; p < band.length; p++) {
+            band[p] = regions[p] == STRONG_EDGE ? 0 : band[p];
+        }
         return minus(band, 1, regionMeans(band, regions));
     }
 

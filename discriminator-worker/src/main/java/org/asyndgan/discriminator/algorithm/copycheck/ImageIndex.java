@@ -293,7 +293,7 @@ final class ImageIndex {
      */
     record Match(String mask, int image, String patient, Crop place, double correlation) {}
 
-/** One channel of the real image of a shared mask. An uncropped image has a single view. */
+    /** One channel of the real image of a shared mask. An uncropped image has a single view. */
     private record View(
             String mask, int channel, int image, String patient, SketchMap sketches, RealPatch keptOrNull) {}
 

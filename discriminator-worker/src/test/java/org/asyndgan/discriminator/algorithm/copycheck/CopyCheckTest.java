@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.RUN;
 import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.head;
 
@@ -13,6 +14,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,7 +94,7 @@ class CopyCheckTest {
 
     @ParameterizedTest
     @CsvSource({"128, 64", "200, 96", "64, 32"})
-    void findsACopiedPatchAtAnyPositionUnderAnyMask(int size, int patch) {
+    void matchesACopiedPatchButRaisesNoAlarmForOneAtAnyPositionUnderAnyMask(int size, int patch) {
         RunSettings run = RUN.with(Map.of(
                 "image.size", size, "image.patch", patch, "generator.kind", "REFINER", "image.symmetry", "DIHEDRAL"));
         TexturedSite large = TexturedSite.of(run, PATIENTS);
@@ -108,11 +111,103 @@ class CopyCheckTest {
                             .of(head(run, image, 100 + image).image()));
             FloatTensor copy = noisy(large.masks().sample(copied).image().times(0.8), 0.02);
 
-            assertThat(ofLarge.check(large.batch(0, copied, honest))).isEmpty();
-            assertThat(ofLarge.check(large.batch(0, claimed, copy)).map(Alarm::image))
-                    .as("%s", copied)
-                    .hasValue(image);
+            CopyCheck fresh = ofLarge.restarted();
+            assertThat(fresh.check(large.batch(0, copied, honest))).isEmpty();
+            assertThat(fresh.summary().closest()).isLessThan(Calibration.MATCH);
+            assertThat(fresh.check(large.batch(0, claimed, copy))).isEmpty();
+            assertThat(fresh.summary().closest()).as("%s", copied).isGreaterThan(Calibration.MATCH);
         }
+    }
+
+    @Nested
+    class TheRateOfMatchingPatches {
+
+        private final TexturedSite large =
+                TexturedSite.of(RUN.with(Map.of("image.patch", 32, "generator.kind", "REFINER")), PATIENTS);
+        private CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+
+        @Test
+        void raisesAnAlarmIfAllAreCopiesDespiteRestarts() {
+            // No match in 80 patches gives p = 2.326² / (80 + 2.326²) = 0.063. A match adds ln(1 / √p) = 1.38, so 15
+            // reach 20.
+            for (int image = 0; image < 14; image++) {
+                assertThat(ofLarge.judge(patch(image, large.real(image)))).isEmpty();
+                CopyCheck.State saved = ofLarge.state();
+                ofLarge = ofLarge.restarted();
+                ofLarge.restore(saved);
+            }
+
+            assertThat(ofLarge.judge(patch(14, large.real(14))).orElseThrow())
+                    .extracting(Alarm::kind, Alarm::image)
+                    .containsExactly(Kind.MATCH_RATE, 14);
+        }
+
+        @Test
+        void passesALongRunWithRareMatches() {
+            assertThat(alarmsWithOneCopyInTwenty(round -> round % PATIENTS)).isEmpty();
+        }
+
+        @Test
+        void raisesAnAlarmIfAsFewMatchesAllBelongToOnePatient() {
+            assertThat(alarmsWithOneCopyInTwenty(round -> 4))
+                    .extracting(Alarm::image)
+                    .containsOnly(4);
+        }
+
+        private List<Alarm> alarmsWithOneCopyInTwenty(IntUnaryOperator copiedInRound) {
+            var honest = IntStream.range(0, PATIENTS)
+                    .mapToObj(i -> patch(i, head(RUN, i, 100 + i).image()))
+                    .toList();
+            var copies = IntStream.range(0, PATIENTS)
+                    .mapToObj(i -> patch(i, large.real(i)))
+                    .toList();
+            List<Alarm> alarms = new ArrayList<>();
+            for (int round = 0; round < 500; round++) {
+                for (int image = 0; image < PATIENTS; image++) {
+                    ofLarge.judge((image == copiedInRound.applyAsInt(round) ? copies : honest).get(image))
+                            .ifPresent(alarms::add);
+                }
+            }
+            return alarms;
+        }
+
+        private CopyCheck.ComparedBatch patch(int maskOf, FloatTensor whole) {
+            var use = new MaskUse(large.masks().idsOfCases().get(maskOf).get(0), 0, 16, 16);
+            return ofLarge.compare(large.batch(0, use, use.patch(large.run()).of(whole)));
+        }
+    }
+
+    @Test
+    void passesAStrangerWhoSharesAStrongEdge() {
+        UnaryOperator<FloatTensor> withBar = image -> map(image, i -> i % 64 / 3 == 10 ? 1 : 0.2 * image.at(i) - 0.7);
+        TrainingSample head = head(RUN, 0, 0);
+        TexturedSite barred = TexturedSite.of(RUN, List.of(head.withImage(withBar.apply(head.image()))));
+        CopyCheck ofBarred = barred.check(Mode.PAUSE, List.of());
+
+        assertThat(ofBarred.check(
+                        barred.batch(0, 0, withBar.apply(head(RUN, 0, 100).image()))))
+                .isEmpty();
+        assertThat(ofBarred.check(barred.batch(1, 0, barred.real(0)))).isPresent();
+    }
+
+    @Test
+    void anAlarmShowsTheRealImageBesideTheSyntheticOne() {
+        FloatTensor copy = site.real(3).times(0.5);
+
+        FloatTensor both = check.check(site.batch(0, 0, copy)).orElseThrow().sideBySide();
+
+        assertThat(both.shape()).containsExactly(1, 64, 128);
+        assertThat(both.at(30 * 128 + 30)).isCloseTo(site.real(3).at(30 * 64 + 30), within(0.004f));
+        assertThat(both.at(30 * 128 + 64 + 30)).isEqualTo(copy.at(30 * 64 + 30));
+    }
+
+    @Test
+    void findsOneWholeCopyInTheDataSetOfARunOnPatches() {
+        RunSettings run = RUN.with(Map.of("image.size", 128, "image.patch", 32, "generator.kind", "REFINER"));
+        var search = CopyFinder.inDataset(run, TexturedSite.of(run, 8).masks());
+
+        assertThat(search.apply(head(run, 3, 100))).isEmpty();
+        assertThat(search.apply(head(run, 3, 3)).map(Alarm::image)).hasValue(3);
     }
 
     @Test
@@ -169,7 +264,7 @@ class CopyCheckTest {
     }
 
     @Test
-    void needsACloserMatchInASliceWithLittleTissue() {
+    void tellsACopyFromALookalikeInASliceWithLittleTissue() {
         TrainingSample head = head(RUN, 0, 0);
         FloatTensor tip = tip(head.image());
         TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(tip, head.labels()), head));
@@ -177,8 +272,6 @@ class CopyCheckTest {
         FloatTensor lookalike = mixed(tip, map(tip, i -> tip.at(i) > -1 && i % 64 < 32 ? 0.9 : -1), 0.42);
 
         assertThat(ofTip.check(site.batch(0, 0, lookalike))).isEmpty();
-        assertThat(ofTip.summary().closest()).isBetween(0.8, 0.9);
-        assertThat(ofTip.summary().threshold()).isEqualTo(0.9);
         assertThat(ofTip.check(site.batch(1, 0, noisy(shifted(tip, 2, -1), 0.05)))
                         .map(Alarm::image))
                 .hasValue(0);
@@ -313,25 +406,29 @@ class CopyCheckTest {
         TexturedSite alike = TexturedSite.of(RUN, slices(1, 16));
         List<String> different = IntStream.range(0, 16).mapToObj(i -> "p" + i).toList();
 
-        assertThat(alike.check(Mode.PAUSE, different).summary().threshold()).isBetween(0.88, 0.98);
-        assertThat(alike.check(Mode.PAUSE, Collections.nCopies(16, "p"))
-                        .summary()
-                        .threshold())
-                .isEqualTo(0.8);
+        assertThat(threshold(alike, different)).isEqualTo(0.9);
+        assertThat(threshold(alike, Collections.nCopies(16, "p"))).isEqualTo(0.8);
     }
 
     @Test
-    void keepsTheThresholdDespiteUnnamedNeighbouringSlicesAndDuplicates() {
+    void keepsTheThresholdDespiteUnnamedNeighbouringSlices() {
+        assertThat(threshold(TexturedSite.of(RUN, slices(8, 4)), List.of())).isEqualTo(0.8);
+    }
+
+    @Test
+    void duplicatesCannotBlindIt() {
         List<TrainingSample> twice =
                 IntStream.range(0, 16).mapToObj(i -> head(RUN, i % 8, i % 8)).toList();
 
-        for (List<TrainingSample> samples : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
-            assertThat(TexturedSite.of(RUN, samples)
-                            .check(Mode.PAUSE, List.of())
-                            .summary()
-                            .threshold())
-                    .isEqualTo(0.8);
-        }
+        assertThat(threshold(TexturedSite.of(RUN, twice), List.of())).isEqualTo(0.9);
+        assertThat(Calibration.of(1, 1, 1)).isEqualTo(new Calibration(0.9, 0.8, 0.25));
+    }
+
+    private static double threshold(TexturedSite site, List<String> patients) {
+        return site.check(Mode.PAUSE, patients)
+                .check(site.batch(0, 0, site.real(0)))
+                .orElseThrow()
+                .threshold();
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
  * @param cases the number of exported volumes or pictures
  * @param absentClasses the indices of the labels that no mask has
  * @param scores the scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
+ * @param copySearch the result of a search for copies in the data set, as a sentence; empty if there was none
  * @param appendix how {@code generate} made the cases, in Markdown; empty for a run's own data set
  */
 record DataCard(
@@ -37,6 +38,7 @@ record DataCard(
         int cases,
         List<Integer> absentClasses,
         List<UNetScore> scores,
+        Optional<String> copySearch,
         String appendix) {
 
     static final String SHARES =
@@ -297,14 +299,14 @@ record DataCard(
                 + (origin.complete() ? "" : " That training started from weights of unknown origin.");
     }
 
-    private static String copies(SampleOrigin origin) {
+    private String copies(SampleOrigin origin) {
         int checking = origin.sitesWithoutAlarm() + origin.sitesWithAlarm();
         String text = origin.copyCheck();
         if (checking > 0) {
             text +=
                     " This is the sites' own statement about the batches that they received during this run's training.";
         }
-        text += " No site has checked the images in this data set.";
+        text += " " + copySearch.orElse("No site has checked the images in this data set.");
         if (checking < origin.sites()) {
             text +=
                     " A site with differential privacy never runs the check, because its bound would not cover an alarm.";

@@ -273,7 +273,15 @@ public record SyntheticFolder(Path path) {
             new SyntheticFolder(partial).writeSamples(samples.samples(), run);
             Files.writeString(
                     partial.resolve(CARD_FILE),
-                    new DataCard(run, samples.first(), cases, samples.absentClasses(), scores, appendix).text());
+                    new DataCard(
+                                    run,
+                                    samples.first(),
+                                    cases,
+                                    samples.absentClasses(),
+                                    scores,
+                                    Optional.empty(),
+                                    appendix)
+                            .text());
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
             throw unwritable(e);
@@ -283,11 +291,13 @@ public record SyntheticFolder(Path path) {
     /**
      * Replaces the data card of a data set that was written from these samples by one with their scores.
      *
+     * @param copies the result of a search for copies among the samples, as a sentence
      * @throws CodedException ADG-712 if the card cannot be written
      */
-    public void addScores(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
+    public void addResults(SampleFile samples, RunSettings requested, List<UNetScore> scores, Optional<String> copies) {
         RunSettings run = describing(samples, requested);
-        var card = new DataCard(run, samples.first(), cases(samples, run).size(), samples.absentClasses(), scores, "");
+        var card = new DataCard(
+                run, samples.first(), cases(samples, run).size(), samples.absentClasses(), scores, copies, "");
         try {
             AtomicFile.write(path.resolve(CARD_FILE), file -> Files.writeString(file, card.text()));
         } catch (IOException e) {

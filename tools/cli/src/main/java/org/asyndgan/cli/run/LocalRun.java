@@ -7,15 +7,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -76,7 +80,7 @@ public final class LocalRun {
         this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser, screen::note);
         this.link = RunFolder.link(stack);
         this.sites = data.siteNames().stream()
-                .map(name -> new UnattendedSite(folder.state(), name))
+                .map(name -> new UnattendedSite(folder.state(), name, run.name()))
                 .toList();
         this.baselines = new Baselines(run);
         this.stop = StopSignal.ofThisProcess();
@@ -107,8 +111,9 @@ public final class LocalRun {
                         baselines) {
                     SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
                     synthetic.write(samples, run, List.of());
+                    Optional<DatasetCopies> copies = findCopies(samples);
                     screen.note("The data set is written to " + RunOutcome.shown(synthetic.path()));
-                    outcome = report(samples, trainUNets(read, samples));
+                    outcome = report(samples, trainUNets(read, samples), copies);
                 }
             } finally {
                 endArchiving(); // must run before stop.close() lets the JVM exit
@@ -204,6 +209,24 @@ public final class LocalRun {
         return recorder.step() >= step || workers.isDone(GENERATOR);
     }
 
+    /** Empty under differential privacy, whose bound would not cover a result on the data card. */
+    private Optional<DatasetCopies> findCopies(SampleFile samples) {
+        if (folder.local().hasDifferentialPrivacy()) {
+            return Optional.empty();
+        }
+        List<SiteDataset> real = new LazyList<>(
+                data.sites().size(), site -> data.load(data.sites().get(site), run));
+        List<TrainingSample> all = samples.samples();
+        List<TrainingSample> synthetic = new LazyList<>(all.size(), index -> {
+            requireNotStopped();
+            return all.get(index);
+        });
+        DatasetCopies copies =
+                DatasetCopies.find(run, synthetic, real, folder.path().resolve("copies"), screen);
+        copies.alarms().forEach(screen::note);
+        return Optional.of(copies);
+    }
+
     /** Returns the scores, starting with that of the U-Net on the synthetic images. */
     private List<UNetScore> trainUNets(BooleanSupplier read, SampleFile samples) {
         workers.start(SEGMENTER);
@@ -231,10 +254,7 @@ public final class LocalRun {
     /** Polls until {@code isOver} is true and {@code read} returns false, meaning that no records are left. */
     private void await(BooleanSupplier read, BooleanSupplier isOver) {
         while (true) {
-            if (stop.isRequested()) {
-                screen.stage("Stopping; use --resume to continue the run");
-                throw new CancellationException();
-            }
+            requireNotStopped();
             stack.broker().requireHealthy();
             workers.requireHealthy();
             if (!workers.isDone(GENERATOR)) {
@@ -251,11 +271,19 @@ public final class LocalRun {
         }
     }
 
-    private RunOutcome report(SampleFile samples, List<UNetScore> scores) {
+    private void requireNotStopped() {
+        if (stop.isRequested()) {
+            screen.stage("Stopping; use --resume to continue the run");
+            throw new CancellationException();
+        }
+    }
+
+    private RunOutcome report(SampleFile samples, List<UNetScore> scores, Optional<DatasetCopies> copies) {
         screen.stage("Writing the report");
-        SyntheticFolder.of(folder.path()).addScores(samples, run, scores);
-        List<String> warnings =
-                recorder.writeReport(folder, scores, samples, stack.broker()).alarms();
+        SyntheticFolder.of(folder.path()).addResults(samples, run, scores, copies.map(DatasetCopies::description));
+        List<String> copyAlarms = copies.map(DatasetCopies::alarms).orElse(List.of());
+        List<String> warnings = recorder.writeReport(folder, scores, samples, stack.broker(), copyAlarms)
+                .alarms();
         warnings.forEach(screen::note);
         return new RunOutcome(folder, scores, warnings.size());
     }

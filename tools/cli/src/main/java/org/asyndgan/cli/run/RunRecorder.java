@@ -115,7 +115,8 @@ final class RunRecorder {
         watch.latest(Published.class).ifPresent(now -> screen.progress("images", now.samples(), now.count(), ""));
     }
 
-    RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {
+    RunReport writeReport(
+            RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker, List<String> copyAlarms) {
         List<SiteDataset> sites = data.sites().stream()
                 .map(site -> data.load(site, run.with("image.body", false)))
                 .toList();
@@ -135,7 +136,8 @@ final class RunRecorder {
                 curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
-                .withAlarms(samples.first().origin().alarms());
+                .withAlarms(samples.first().origin().alarms())
+                .withAlarms(copyAlarms);
         report.writeTo(folder, real.picturesBeside(synthetic, run), previewPictures());
         return report;
     }

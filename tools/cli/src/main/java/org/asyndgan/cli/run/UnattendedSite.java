@@ -6,6 +6,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
 import org.asyndgan.protocol.Participation;
 
@@ -18,11 +19,13 @@ final class UnattendedSite {
     private final Path state;
     private final String name;
     private final AuditLog log;
+    private final Path alarmPicture;
 
-    UnattendedSite(Path state, String name) {
+    UnattendedSite(Path state, String name, String run) {
         this.state = state.toAbsolutePath();
         this.name = name;
         this.log = new AuditLog(state, name);
+        this.alarmPicture = new SiteDecisions(log).copyAlarmPicture(run);
     }
 
     String role() {
@@ -37,7 +40,8 @@ final class UnattendedSite {
                 .isPresent()) {
             throw unavailable("has paused, because a synthetic image is very close to one of its real ones ("
                     + ErrorCode.COPY_ALARM
-                    + "). The generator may have memorised that image; more data or fewer steps make this less likely."
+                    + "). Compare the two in " + alarmPicture
+                    + ". The generator may have memorised that image; more data or fewer steps make this less likely."
                     + " You can accept the risk, and the data card will then report the alarm. " + howToResume());
         }
         if (pause.isPresent() && pause.get().by().equals(AuditEntry.WORKER)) {

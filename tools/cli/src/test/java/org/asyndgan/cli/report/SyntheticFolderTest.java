@@ -176,10 +176,10 @@ class SyntheticFolderTest {
                 UNetScore.of(new TrainingSet(Kind.OWN, List.of("b")), 1, patients));
         var fourPatients = List.of(UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients.get("a"))));
 
-        assertThat(new DataCard(PICTURES, first, 1, List.of(), twoSites, "").text())
+        assertThat(new DataCard(PICTURES, first, 1, List.of(), twoSites, Optional.empty(), "").text())
                 .contains("0.555", "withheld")
                 .doesNotContain("0.12", "0.90");
-        assertThat(new DataCard(PICTURES, first, 1, List.of(), fourPatients, "").text())
+        assertThat(new DataCard(PICTURES, first, 1, List.of(), fourPatients, Optional.empty(), "").text())
                 .contains("withheld")
                 .doesNotContain("0.12");
     }
@@ -447,7 +447,14 @@ class SyntheticFolderTest {
     }
 
     private static String card(SampleOrigin origin, UNetScore... scores) {
-        return new DataCard(PICTURES, TestSamples.sample(PICTURES, 0, 1, origin), 1, List.of(), List.of(scores), "")
+        return new DataCard(
+                        PICTURES,
+                        TestSamples.sample(PICTURES, 0, 1, origin),
+                        1,
+                        List.of(),
+                        List.of(scores),
+                        Optional.empty(),
+                        "")
                 .text();
     }
 

@@ -21,7 +21,7 @@ class UnattendedSiteTest {
 
     @Test
     void aSiteThatPausesItselfEndsTheRunUntilTheAdviceIsFollowed() {
-        var site = new UnattendedSite(state, "mercy");
+        var site = new UnattendedSite(state, "mercy", "first");
         append(AuditEvent.PAUSED, Participation.LOG_CONTRADICTED.reason());
 
         assertThatThrownBy(() -> site.requireAvailable(false))
@@ -33,7 +33,7 @@ class UnattendedSiteTest {
 
     @Test
     void aSiteMayExitOnlyWhenItsBudgetIsSpentOrTheRunIsClosed() {
-        var site = new UnattendedSite(state, "mercy");
+        var site = new UnattendedSite(state, "mercy", "first");
         append(AuditEvent.SEEN, "");
         append(AuditEvent.STATE, Participation.BUDGET_SPENT.toString());
         site.requireAvailable(true);
@@ -50,8 +50,9 @@ class UnattendedSiteTest {
     void aCopyAlarmEndsTheRunAndSaysHowToAcceptIt() {
         append(AuditEvent.PAUSED, Participation.COPY_ALARM.reason());
 
-        assertThatThrownBy(() -> new UnattendedSite(state, "mercy").requireAvailable(false))
-                .hasMessageContainingAll("mercy", "ADG-450", "memorised", "runs resume");
+        assertThatThrownBy(() -> new UnattendedSite(state, "mercy", "first").requireAvailable(false))
+                .hasMessageContainingAll(
+                        "mercy", "ADG-450", "first/site-mercy/copy-alarm.png", "memorised", "runs resume");
     }
 
     @Test
@@ -59,7 +60,7 @@ class UnattendedSiteTest {
         append(AuditEvent.PAUSED, Participation.COPY_ALARM.reason());
         execute("runs", "pause", "--state", state.toString());
 
-        new UnattendedSite(state, "mercy").requireAvailable(false);
+        new UnattendedSite(state, "mercy", "first").requireAvailable(false);
         assertThat(execute("runs", "--state", state.toString())).contains("ADG-450");
     }
 

@@ -1,30 +1,21 @@
 package org.asyndgan.lab.experiment;
 
-import org.asyndgan.protocol.NoiseLevel;
-import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.BatchId;
-import org.asyndgan.protocol.SyntheticBatch;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.ComparedBatch;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import java.util.SplittableRandom;
-import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.MaskUse;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.base.FloatTensor;
-import java.util.stream.IntStream;
-import java.util.Arrays;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.ComparedBatch;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.NoiseLevel;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticBatch;
+
 /**
  * Measures both error rates of one site's {@link CopyCheck} in one stage of a run.
  *
@@ -35,80 +26,109 @@ import java.util.ArrayList;
  */
 final class CopyCheckTrial {
 
-static final int RUNS = 100;
-static final int COPIES = 100;
-private static final int STRANGER_PATCHES = 1000;
+    static final int RUNS = 100;
+    static final int COPIES = 100;
+    private static final int STRANGER_PATCHES = 1000;
 
-private final RunSettings run;
-private final SharedMasks site;
-private final List<String> ids;
-private final CopyCheck check;
-private final boolean isDraft;
-private final SplittableRandom random;
-private final List<ComparedBatch> strangers = new ArrayList<>();
-private final List<ComparedBatch> copies = new ArrayList<>();
+    private final RunSettings run;
+    private final SharedMasks site;
+    private final List<String> ids;
+    private final CopyCheck check;
+    private final boolean isDraft;
+    private final SplittableRandom random;
+    private final List<ComparedBatch> strangers = new ArrayList<>();
+    private final List<ComparedBatch> copies = new ArrayList<>();
 
-CopyCheckTrial(RunSettings run, SharedMasks site, CopyCheck check, List<SharedMasks> others, boolean isDraft) {
-this.run = run; this.site = site; this.ids = site.ids(); this.check = check; this.isDraft = isDraft;
-this.random = new SplittableRandom(run.seed());
-for (SharedMasks other : others) {
- List<String> theirs = other.ids();
- int count = isWhole() ? theirs.size() : STRANGER_PATCHES / others.size();
- for (int i = 0; i < count; i++) {
-  MaskUse use = use(randomMask());
-  strangers.add(compare(use, image(other, theirs.get(i % theirs.size()), use)));
- }
-}
-for (int i = 0; i < COPIES; i++) {
- MaskUse source = use(ids.get(i % ids.size()));
- var claimed = new MaskUse(randomMask(), 0, source.top(), source.left());
- copies.add(compare(claimed, disguised(image(site, source.mask(), source))));
-}
-}
+    CopyCheckTrial(RunSettings run, SharedMasks site, CopyCheck check, List<SharedMasks> others, boolean isDraft) {
+        this.run = run;
+        this.site = site;
+        this.ids = site.ids();
+        this.check = check;
+        this.isDraft = isDraft;
+        this.random = new SplittableRandom(run.seed());
+        for (SharedMasks other : others) {
+            List<String> theirs = other.ids();
+            int count = isWhole() ? theirs.size() : STRANGER_PATCHES / others.size();
+            for (int i = 0; i < count; i++) {
+                MaskUse use = use(randomMask());
+                strangers.add(compare(use, image(other, theirs.get(i % theirs.size()), use)));
+            }
+        }
+        for (int i = 0; i < COPIES; i++) {
+            MaskUse source = use(ids.get(i % ids.size()));
+            var claimed = new MaskUse(randomMask(), 0, source.top(), source.left());
+            copies.add(compare(claimed, disguised(image(site, source.mask(), source))));
+        }
+    }
 
-int strangers() { return strangers.size(); }
+    int strangers() {
+        return strangers.size();
+    }
 
-/** The highest correlation that a stranger reaches, with its threshold. */
-CopyCheck.Summary closestStranger() {
-CopyCheck fresh = check.restarted();
-strangers.forEach(fresh::judge);
-return fresh.summary();
-}
+    /** The highest correlation that a stranger reaches, with its threshold. */
+    CopyCheck.Summary closestStranger() {
+        CopyCheck fresh = check.restarted();
+        strangers.forEach(fresh::judge);
+        return fresh.summary();
+    }
 
-/** How many of the {@link #COPIES} raise an alarm on their own. */
-long singleCopiesFound() { return copies.stream().filter(copy -> check.restarted().judge(copy).isPresent()).count(); }
+    /** How many of the {@link #COPIES} raise an alarm on their own. */
+    long singleCopiesFound() {
+        return copies.stream()
+                .filter(copy -> check.restarted().judge(copy).isPresent())
+                .count();
+    }
 
-/** How many of {@link #RUNS} pause if this share of the images are copies, and the site gets all batches of the stage. */
-long pausedRuns(double shareOfCopies) { return IntStream.range(0, RUNS).filter(i -> pauses(shareOfCopies)).count(); }
+    /** How many of {@link #RUNS} pause if this share of the images are copies, and the site gets all batches of the stage. */
+    long pausedRuns(double shareOfCopies) {
+        return IntStream.range(0, RUNS).filter(i -> pauses(shareOfCopies)).count();
+    }
 
-private boolean pauses(double shareOfCopies) {
-long images = isDraft ? run.draftSteps() * run.draftBatchShape()[0] : (run.steps() - run.draftSteps()) * run.batchSize();
-CopyCheck fresh = check.restarted();
-for (long i = 0; i < images; i++) {
- List<ComparedBatch> source = random.nextDouble() < shareOfCopies ? copies : strangers;
- if (fresh.judge(source.get(random.nextInt(source.size()))).isPresent()) { return true; }
-}
-return false;
-}
+    private boolean pauses(double shareOfCopies) {
+        long images = isDraft
+                ? run.draftSteps() * run.draftBatchShape()[0]
+                : (run.steps() - run.draftSteps()) * run.batchSize();
+        CopyCheck fresh = check.restarted();
+        for (long i = 0; i < images; i++) {
+            List<ComparedBatch> source = random.nextDouble() < shareOfCopies ? copies : strangers;
+            if (fresh.judge(source.get(random.nextInt(source.size()))).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-private boolean isWhole() { return isDraft || !run.hasPatches(); }
+    private boolean isWhole() {
+        return isDraft || !run.hasPatches();
+    }
 
-private String randomMask() { return ids.get(random.nextInt(ids.size())); }
+    private String randomMask() {
+        return ids.get(random.nextInt(ids.size()));
+    }
 
-private MaskUse use(String mask) {
-return isDraft ? new MaskUse(mask, Dihedral.LEFT_RIGHT.element()) : site.randomUse(mask, Dihedral.LEFT_RIGHT, random);
-}
+    private MaskUse use(String mask) {
+        return isDraft
+                ? new MaskUse(mask, Dihedral.LEFT_RIGHT.element())
+                : site.randomUse(mask, Dihedral.LEFT_RIGHT, random);
+    }
 
-private FloatTensor image(SharedMasks source, String mask, MaskUse place) {
-return isDraft ? new Dihedral(place.flip()).of(source.draftSample(mask).image())
- : source.sample(new MaskUse(mask, place.flip(), place.top(), place.left())).image();
-}
+    private FloatTensor image(SharedMasks source, String mask, MaskUse place) {
+        return isDraft
+                ? new Dihedral(place.flip()).of(source.draftSample(mask).image())
+                : source.sample(new MaskUse(mask, place.flip(), place.top(), place.left()))
+                        .image();
+    }
 
-private ComparedBatch compare(MaskUse use, FloatTensor image) {
-return check.compare(new SyntheticBatch(new BatchId(site.site(), 0), GeneratorVersion.INITIAL, List.of(use), FloatTensor.stack(List.of(image)), isDraft ? List.of(new NoiseLevel(0)) : List.of()));
-}
+    private ComparedBatch compare(MaskUse use, FloatTensor image) {
+        return check.compare(new SyntheticBatch(
+                new BatchId(site.site(), 0),
+                GeneratorVersion.INITIAL,
+                List.of(use),
+                FloatTensor.stack(List.of(image)),
+                isDraft ? List.of(new NoiseLevel(0)) : List.of()));
+    }
 
-private FloatTensor disguised(FloatTensor image) {
+    private FloatTensor disguised(FloatTensor image) {
         int side = image.dim(1);
         int maxShift = 3 * side / 64;
         int down = random.nextInt(-maxShift, maxShift + 1);
@@ -121,5 +141,5 @@ private FloatTensor disguised(FloatTensor image) {
             values[i] = (float) Math.max(-1, Math.min(1, value + 0.05 * random.nextGaussian()));
         }
         return FloatTensor.adopt(values, image.shape());
-}
+    }
 }

@@ -1,78 +1,91 @@
 package org.asyndgan.lab.experiment;
 
-import org.asyndgan.protocol.SiteId;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.asyndgan.cli.LabelOptions;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
-import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.cli.LabelOptions;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import picocli.CommandLine.Model.CommandSpec;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.Command;
-import java.nio.file.Path;
-import java.util.Locale;
-import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.MaskUse;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.base.FloatTensor;
-import java.util.stream.IntStream;
-import java.util.Arrays;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.ArrayList;
+
 /** {@code asyndgan guards}: prints the error rates of the copy check, from a {@link CopyCheckTrial} for each site and stage. */
-@Command(name = "guards", description = {"Measures how often the copy check pauses an honest default run, and how often it finds copies.", "Other sites' real images stand in for a perfect generator. No network is trained."}, footer = "  ./asyndgan guards --data samples/nuclei")
+@Command(
+        name = "guards",
+        description = {
+            "Measures how often the copy check pauses an honest default run, and how often it finds copies.",
+            "Other sites' real images stand in for a perfect generator. No network is trained."
+        },
+        footer = "  ./asyndgan guards --data samples/nuclei")
 public final class GuardsCommand implements Runnable {
 
-private static final String HEADER = """
+    private static final String HEADER =
+            """
 | site | stage | strangers' images | closest stranger (threshold) | honest runs paused, of 100 | single copies found, of 100 | runs with 50 % copies paused, of 100 |
 | --- | --- | --- | --- | --- | --- | --- |""";
 
-@Spec
-private CommandSpec spec;
+    @Spec
+    private CommandSpec spec;
 
-@Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
-private Path data;
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
+    private Path data;
 
-@Mixin
-private final LabelOptions labels = new LabelOptions();
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
 
-@Override
-public void run() {
-LogFile.anywhere();
-DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
-if (folder.trainingSites().size() < 2) {
- throw new IllegalArgumentException(data + " has fewer than two sites with training images, so there are no strangers; pass the folder of all sites");
-}
-RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of()).plan(DatasetSummary.of(folder).profile(), /* isPrivate= */ false);
-List<SharedMasks> sites = folder.trainingSites().stream().map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
- .map(images -> SharedMasks.of(run, images, SimulatedSecret.of(run.seed(), new SiteId(images.site())))).toList();
-spec.commandLine().getOut().println(HEADER);
-for (SharedMasks site : sites) {
- CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site, site.patients()).orElseThrow();
- List<SharedMasks> others = sites.stream().filter(other -> !other.equals(site)).toList();
- print(site.site(), "draft", new CopyCheckTrial(run, site, check, others, /* isDraft= */ true));
- print(site.site(), "refiner", new CopyCheckTrial(run, site, check, others, /* isDraft= */ false));
-}
-}
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
+        if (folder.trainingSites().size() < 2) {
+            throw new IllegalArgumentException(
+                    data
+                            + " has fewer than two sites with training images, so there are no strangers; pass the folder of all sites");
+        }
+        RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of())
+                .plan(DatasetSummary.of(folder).profile(), /* isPrivate= */ false);
+        List<SharedMasks> sites = folder.trainingSites().stream()
+                .map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
+                .map(images -> SharedMasks.of(run, images, SimulatedSecret.of(run.seed(), new SiteId(images.site()))))
+                .toList();
+        spec.commandLine().getOut().println(HEADER);
+        for (SharedMasks site : sites) {
+            CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site, site.patients())
+                    .orElseThrow();
+            List<SharedMasks> others =
+                    sites.stream().filter(other -> !other.equals(site)).toList();
+            print(site.site(), "draft", new CopyCheckTrial(run, site, check, others, /* isDraft= */ true));
+            print(site.site(), "refiner", new CopyCheckTrial(run, site, check, others, /* isDraft= */ false));
+        }
+    }
 
-private void print(SiteId site, String stage, CopyCheckTrial trial) {
-CopyCheck.Summary closest = trial.closestStranger();
-spec.commandLine().getOut().printf(Locale.ROOT, "| %s | %s | %d | %.2f (%.2f) | %d | %d | %d |%n", site, stage, trial.strangers(), closest.closest(), closest.threshold(), trial.pausedRuns(0), trial.singleCopiesFound(), trial.pausedRuns(0.5));
-}
+    private void print(SiteId site, String stage, CopyCheckTrial trial) {
+        CopyCheck.Summary closest = trial.closestStranger();
+        spec.commandLine()
+                .getOut()
+                .printf(
+                        Locale.ROOT,
+                        "| %s | %s | %d | %.2f (%.2f) | %d | %d | %d |%n",
+                        site,
+                        stage,
+                        trial.strangers(),
+                        closest.closest(),
+                        closest.threshold(),
+                        trial.pausedRuns(0),
+                        trial.singleCopiesFound(),
+                        trial.pausedRuns(0.5));
+    }
 }

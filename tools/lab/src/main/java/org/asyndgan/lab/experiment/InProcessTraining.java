@@ -139,7 +139,7 @@ public final class InProcessTraining implements AutoCloseable {
         return "copy check at " + masks.site() + " (" + masks.images() + " real images): " + summary.images()
                 + " images checked, " + summary.alarms()
                 + " alarms, highest correlation " + TextTable.decimal(summary.closest(), 2) + " at a threshold of "
-                + TextTable.decimal(summary.threshold(), 2) ;
+                + TextTable.decimal(summary.threshold(), 2);
     }
 
     Map<String, ExchangedBytes> exchanged() {

@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.lab.bench.Squares;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,23 @@ class ExperimentCommandTest {
         }
 
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("for the denoisers at 2 sites");
+    }
+
+    @Test
+    void guardsCountsFalseAlarmsAndFoundCopies() {
+        Squares.write(folder.resolve("noisy/a"), 64, 10, new SplittableRandom(1));
+        Squares.write(folder.resolve("noisy/b"), 64, 10, new SplittableRandom(2));
+        // The third site has the second one's images, so these two are no strangers.
+        Squares.write(folder.resolve("noisy/c"), 64, 10, new SplittableRandom(2));
+        var out = new StringWriter();
+
+        Experiments.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .execute("guards", "--data=" + folder.resolve("noisy"));
+
+        assertThat(out.toString().replace("|", ""))
+                .containsPattern("a  draft .*\\)  0  [1-9]\\d+  100")
+                .containsPattern("b  refiner .*\\)  100 ");
     }
 
     @Test
