@@ -54,8 +54,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "audit",
         description = {
-            "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
-                    + " synthetic images, masks, gradients, denoisers and discriminators.",
+            "Attacks a finished demo or train run: infers membership from its masks and denoisers, and reconstructs" + " images from its generator, denoisers and gradients.",
             "Prints the results, and writes audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
         footer = "  ./asyndgan privacy audit --run demo",

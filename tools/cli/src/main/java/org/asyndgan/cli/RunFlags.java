@@ -144,7 +144,10 @@ public final class RunFlags {
         return new RunPlanner(preset().orElse(Preset.DEFAULT), overrides());
     }
 
-    Optional<Preset> preset() {
+    /** Returns what any run that was planned with these flags has, whatever its data. */
+Map<String, Object> conditions() { return preset == null ? overrides() : planner().fixed(); }
+
+Optional<Preset> preset() {
         return Optional.ofNullable(preset).map(Preset::named);
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import java.util.function.Function;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.naming.NameUtils;
 import java.lang.reflect.RecordComponent;
@@ -37,6 +38,7 @@ final class WorkerFlags {
 
     private final List<Class<?>> records;
     private Optional<RunFlags> runFlags = Optional.empty();
+private Function<RunFlags, Map<String, Object>> runSettings = RunFlags::given;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -89,8 +91,9 @@ final class WorkerFlags {
         return this;
     }
 
-    /** Adds {@code --run-file} and {@code --preset} as conditions: a run must match every setting in them. */
+    /** Adds {@code --run-file} and {@code --preset} as conditions: a run must match every setting in them that the planner keeps. */
     WorkerFlags withRunConditions() {
+runSettings = RunFlags::conditions;
         return with(new RunFlags(
                 RunSettings.DEFAULT, RunSettings.DEFAULT.values().keySet().toArray(String[]::new)));
     }
@@ -110,7 +113,7 @@ final class WorkerFlags {
 
     /** Collects the parsed flags. Throws {@link IllegalArgumentException} if {@code --run-file} is unreadable. */
     WorkerArguments arguments() {
-        Map<String, Object> run = new HashMap<>(runFlags.map(RunFlags::given).orElse(Map.of()));
+        Map<String, Object> run = new HashMap<>(runFlags.map(runSettings).orElse(Map.of()));
         Optional.ofNullable(run.get("segmentation.augmentation"))
                 .map(Object::toString)
                 .ifPresent(SampleAugmentation::parse);

@@ -1,5 +1,6 @@
 package org.asyndgan.cli;
 
+import org.asyndgan.cli.plan.Preset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WorkerFlagsTest {
+
+@Test
+void aSitesPresetAllowsTheStepsThatThePlannerHasFitted() {
+RunSettings sync = Preset.DEFAULT.settings().with("draft.steps", 200);
+
+assertThat(parse("site", "--preset=default").runFlags().apply(sync)).isEqualTo(sync);
+assertThat(parse("site", "--preset=quick").runFlags().apply(sync)).isNotEqualTo(sync);
+}
 
     @Test
     void aFlagSetsItsSettingAndNoOther() {

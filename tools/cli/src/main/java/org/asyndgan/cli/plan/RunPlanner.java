@@ -60,16 +60,17 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
      * Returns the run for these sites.
      *
      * @param data measured in the {@link #requested} plane, if there is one
-     * @param isPrivate whether the sites use differential privacy
+     * @param isPrivate whether the sites are known to use differential privacy, which {@link Preset#PRIVATE} implies
      * @throws IllegalArgumentException if an override is invalid, or the networks do not fit the images
      * @throws org.asyndgan.base.CodedException ADG-210 if the sites' units differ and no override chooses the channels
      */
     public RunSettings plan(DataProfile data, boolean isPrivate) {
-        RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, isPrivate);
+        boolean plansPrivacy = isPrivate || preset == Preset.PRIVATE;
+RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansPrivacy);
         run = withDraftSize(run);
         run = withSteps(run, denoisers(run, data));
         // The noise of differential privacy already prevents overfitting.
-        boolean augments = !isPrivate && DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
+        boolean augments = !plansPrivacy && DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
         run = choose(run, "discriminator.augmented", augments);
         run.requireNetworksFit();
         return run;
@@ -92,7 +93,9 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         // The draft network trains on each answer separately, so it learns as much in either mode.
         long draftSteps = answers / answersPerStep(run, Math.max(1, denoisers));
         RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
-        return choose(drafted, "steps", drafted.draft().steps() + refinerSteps);
+        // An override of 0 asks for a sixth of the usual total.
+long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;
+return choose(drafted, "steps", planned + refinerSteps);
     }
 
     /** How often the discriminators see each real image. */
