@@ -332,7 +332,7 @@ public record RunSettings(
                         generator.width(),
                         generator.blocks(),
                         generator.dropout(),
-                        (double) image.size() / draftSize());
+                        generator.kind() == GeneratorKind.REFINER ? (double) image.size() / draftSize() : 1);
     }
 
     public DiscriminatorArchitecture discriminatorNetwork() {

@@ -54,7 +54,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "audit",
         description = {
-            "Attacks a finished demo or train run: infers membership from its masks and denoisers, and reconstructs" + " images from its generator, denoisers and gradients.",
+            "Attacks a finished demo or train run: infers membership from its masks and denoisers, and reconstructs"
+                    + " images from its generator, denoisers and gradients.",
             "Prints the results, and writes audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
         footer = "  ./asyndgan privacy audit --run demo",

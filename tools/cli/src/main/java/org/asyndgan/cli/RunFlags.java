@@ -145,9 +145,11 @@ public final class RunFlags {
     }
 
     /** Returns what any run that was planned with these flags has, whatever its data. */
-Map<String, Object> conditions() { return preset == null ? overrides() : planner().fixed(); }
+    Map<String, Object> conditions() {
+        return preset == null ? overrides() : planner().fixed();
+    }
 
-Optional<Preset> preset() {
+    Optional<Preset> preset() {
         return Optional.ofNullable(preset).map(Preset::named);
     }
 

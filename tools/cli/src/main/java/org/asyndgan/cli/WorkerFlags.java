@@ -1,6 +1,5 @@
 package org.asyndgan.cli;
 
-import java.util.function.Function;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.naming.NameUtils;
 import java.lang.reflect.RecordComponent;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.federation.Kit;
@@ -38,7 +38,7 @@ final class WorkerFlags {
 
     private final List<Class<?>> records;
     private Optional<RunFlags> runFlags = Optional.empty();
-private Function<RunFlags, Map<String, Object>> runSettings = RunFlags::given;
+    private Function<RunFlags, Map<String, Object>> runSettings = RunFlags::given;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -93,7 +93,7 @@ private Function<RunFlags, Map<String, Object>> runSettings = RunFlags::given;
 
     /** Adds {@code --run-file} and {@code --preset} as conditions: a run must match every setting in them that the planner keeps. */
     WorkerFlags withRunConditions() {
-runSettings = RunFlags::conditions;
+        runSettings = RunFlags::conditions;
         return with(new RunFlags(
                 RunSettings.DEFAULT, RunSettings.DEFAULT.values().keySet().toArray(String[]::new)));
     }

@@ -78,7 +78,10 @@ class EvaluateCommandTest {
                 "evaluate", "--synthetic=" + dataset, "--data=" + site, "--out=" + root.resolve("out"));
 
         assertThat(printed).anyMatch(line -> line.contains("1 of them is a near copy"));
-        assertThat(root.resolve("out/results/copies").toFile().list()).containsExactly("image-1.png");
+        assertThat(root.resolve("out/results/copies").toFile().list()).containsOnly("image-1.png", "real-images.json");
+        assertThat(root.resolve("out/results/copies/real-images.json"))
+                .content()
+                .contains(real.names().get(3));
     }
 
     @Test

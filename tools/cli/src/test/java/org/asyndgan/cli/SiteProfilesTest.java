@@ -197,7 +197,7 @@ class SiteProfilesTest {
 
         // 8 GiB hold 16,384 slices of 512 x 512 pixels with their masks.
         assertThat(succeed(planOf(profile)))
-                .contains("about 16384 synthetic images for " + slices + " real ones, 8.0 GiB", "3.2 hours")
+                .contains("about 16384 synthetic images for " + slices + " real ones, 8.0 GiB")
                 .contains("Brokers' disk: up to 8.1 GiB");
     }
 

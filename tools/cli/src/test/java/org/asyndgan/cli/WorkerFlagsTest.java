@@ -1,6 +1,5 @@
 package org.asyndgan.cli;
 
-import org.asyndgan.cli.plan.Preset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.generator.worker.GeneratorProperties;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WorkerFlagsTest {
 
-@Test
-void aSitesPresetAllowsTheStepsThatThePlannerHasFitted() {
-RunSettings sync = Preset.DEFAULT.settings().with("draft.steps", 200);
+    @Test
+    void aSitesPresetAllowsTheStepsThatThePlannerHasFitted() {
+        RunSettings sync = Preset.DEFAULT.settings().with("draft.steps", 200);
 
-assertThat(parse("site", "--preset=default").runFlags().apply(sync)).isEqualTo(sync);
-assertThat(parse("site", "--preset=quick").runFlags().apply(sync)).isNotEqualTo(sync);
-}
+        assertThat(parse("site", "--preset=default").runFlags().apply(sync)).isEqualTo(sync);
+        assertThat(parse("site", "--preset=quick").runFlags().apply(sync)).isNotEqualTo(sync);
+    }
 
     @Test
     void aFlagSetsItsSettingAndNoOther() {

@@ -50,15 +50,15 @@ public final class CopyFinder {
         }
     }
 
-    /**
-     * Returns a search for whole copies of a site's training images.
-     *
-     * @return takes a sample of the run's finished data set, and returns the real image that it copies, if any
-     */
-    public static Function<TrainingSample, Optional<Alarm>> inDataset(RunSettings run, SharedMasks masks) {
-        var finder = new CopyFinder(
+    /** Returns a finder for {@link #findCopy}, which searches all of a site's training images. */
+    public static CopyFinder forDataset(RunSettings run, SharedMasks masks) {
+        return new CopyFinder(
                 run, masks, masks.patients(), ComparedSize.whole(GreyGrid.SIDE), id -> onGrid(masks.clearedSample(id)));
-        return sample -> finder.compare(onGrid(sample), NO_MASK).stream()
+    }
+
+    /** Returns the real image that a whole sample of the run's finished data set copies, if any. */
+    public Optional<Alarm> findCopy(TrainingSample sample) {
+        return compare(onGrid(sample), NO_MASK).stream()
                 .flatMap(finding -> finding.wholeCopy().stream())
                 .findFirst();
     }
@@ -102,7 +102,8 @@ public final class CopyFinder {
         return findings;
     }
 
-    boolean skipsMostImages() {
+    /** Whether most real images are too empty to be compared, so that their copies would be missed. */
+    public boolean skipsMostImages() {
         return index.skipsMostImages();
     }
 
@@ -122,8 +123,9 @@ public final class CopyFinder {
             return finder.index.patientOf(mask);
         }
 
+        /** A patch of more than half an image counts as whole, or the centre could avoid that rule by a few pixels. */
         boolean isWhole() {
-            return finder.frame.isWhole();
+            return finder.frame.patches() < 2;
         }
 
         /** The correlation from which the image counts: as a copy if it is whole, and otherwise as a match. */

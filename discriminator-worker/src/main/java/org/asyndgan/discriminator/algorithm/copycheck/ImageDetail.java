@@ -43,7 +43,7 @@ final class ImageDetail {
     private static final int BORDER = 3;
 
     /** A place with this many times the mean energy of the image's detail is a strong edge. */
-    private static final double EDGE_ENERGY = 2;
+    private static final double EDGE_ENERGY = 2.5;
 
     private final short[] regions;
 

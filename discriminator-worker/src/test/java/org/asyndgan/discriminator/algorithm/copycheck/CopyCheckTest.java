@@ -178,6 +178,18 @@ class CopyCheckTest {
     }
 
     @Test
+    void aPatchOfNearlyTheWholeImageCountsAsWhole() {
+        TexturedSite nearly =
+                TexturedSite.of(RUN.with(Map.of("image.size", 72, "image.patch", 64, "generator.kind", "REFINER")), 4);
+        var use = new MaskUse(nearly.masks().ids().get(0), 0, 4, 4);
+
+        Optional<Alarm> alarm = nearly.check(Mode.PAUSE, List.of())
+                .check(nearly.batch(0, use, nearly.masks().sample(use).image()));
+
+        assertThat(alarm.map(Alarm::kind)).hasValue(Kind.COPY);
+    }
+
+    @Test
     void passesAStrangerWhoSharesAStrongEdge() {
         UnaryOperator<FloatTensor> withBar = image -> map(image, i -> i % 64 / 3 == 10 ? 1 : 0.2 * image.at(i) - 0.7);
         TrainingSample head = head(RUN, 0, 0);
@@ -204,10 +216,10 @@ class CopyCheckTest {
     @Test
     void findsOneWholeCopyInTheDataSetOfARunOnPatches() {
         RunSettings run = RUN.with(Map.of("image.size", 128, "image.patch", 32, "generator.kind", "REFINER"));
-        var search = CopyFinder.inDataset(run, TexturedSite.of(run, 8).masks());
+        var search = CopyFinder.forDataset(run, TexturedSite.of(run, 8).masks());
 
-        assertThat(search.apply(head(run, 3, 100))).isEmpty();
-        assertThat(search.apply(head(run, 3, 3)).map(Alarm::image)).hasValue(3);
+        assertThat(search.findCopy(head(run, 3, 100))).isEmpty();
+        assertThat(search.findCopy(head(run, 3, 3)).map(Alarm::image)).hasValue(3);
     }
 
     @Test

@@ -66,7 +66,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
      */
     public RunSettings plan(DataProfile data, boolean isPrivate) {
         boolean plansPrivacy = isPrivate || preset == Preset.PRIVATE;
-RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansPrivacy);
+        RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansPrivacy);
         run = withDraftSize(run);
         run = withSteps(run, denoisers(run, data));
         // The noise of differential privacy already prevents overfitting.
@@ -94,8 +94,8 @@ RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansP
         long draftSteps = answers / answersPerStep(run, Math.max(1, denoisers));
         RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
         // An override of 0 asks for a sixth of the usual total.
-long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;
-return choose(drafted, "steps", planned + refinerSteps);
+        long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;
+        return choose(drafted, "steps", planned + refinerSteps);
     }
 
     /** How often the discriminators see each real image. */

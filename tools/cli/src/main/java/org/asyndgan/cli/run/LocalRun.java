@@ -223,7 +223,7 @@ public final class LocalRun {
         });
         DatasetCopies copies =
                 DatasetCopies.find(run, synthetic, real, folder.path().resolve("copies"), screen);
-        copies.alarms().forEach(screen::note);
+        SyntheticFolder.of(folder.path()).addResults(samples, run, List.of(), Optional.of(copies.description()));
         return Optional.of(copies);
     }
 

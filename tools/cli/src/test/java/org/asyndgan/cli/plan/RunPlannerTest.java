@@ -86,7 +86,7 @@ class RunPlannerTest {
     @Test
     void aLongerDraftTakesNothingFromTheRefiner() {
         assertThat(plan(Map.of("draft.steps", 15_000)).steps()).isEqualTo(15_000 + 3000);
-assertThat(plan(Map.of("draft.steps", 0)).steps()).isEqualTo(3800);
+        assertThat(plan(Map.of("draft.steps", 0)).steps()).isEqualTo(3800);
     }
 
     @Test
@@ -151,7 +151,8 @@ assertThat(plan(Map.of("draft.steps", 0)).steps()).isEqualTo(3800);
         assertThat(augments(Map.of("steps", steps, "discriminator.augmented", false), false))
                 .isFalse();
         assertThat(augments(Map.of("steps", steps), true)).isFalse();
-assertThat(plan(Preset.PRIVATE, Map.of("steps", steps)).discriminator().augmented()).isFalse();
+        assertThat(plan(Preset.PRIVATE, Map.of("steps", steps)).discriminator().augmented())
+                .isFalse();
     }
 
     @Test

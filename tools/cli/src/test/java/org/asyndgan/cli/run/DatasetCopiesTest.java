@@ -1,0 +1,32 @@
+package org.asyndgan.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DatasetCopiesTest {
+
+    @Test
+    void givesNoAllClearIfTheRealImagesAreTooEmptyToBeCompared(@TempDir Path folder) {
+        RunSettings run = RunSettings.DEFAULT;
+        var speck = new TrainingSample(
+                FloatTensor.generate(p -> p == 650 ? 1 : -1, 1, 64, 64), LabelMap.generate(64, 64, 2, p -> 0));
+        SiteDataset site = SiteDataset.of("mercy", run.dataset(), List.of(speck));
+
+        try (Screen screen = Screen.open()) {
+            DatasetCopies copies =
+                    DatasetCopies.find(run, List.of(speck), List.of(site), folder.resolve("copies"), screen);
+
+            assertThat(copies.alarms()).singleElement().asString().contains("would be missed");
+        }
+    }
+}
