@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code privacy audit} of a run. */
-@Tag("long")
+@Tag("release")
 class PrivacyAuditIT {
 
     @TempDir

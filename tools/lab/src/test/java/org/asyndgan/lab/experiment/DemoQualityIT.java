@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the demo's GAN and U-Net with the demo's settings, but without Kafka, copy checks and baselines. */
-@Tag("long")
+@Tag("release")
 class DemoQualityIT {
 
     /** The demo prints about 0.81. Another processor rounds differently, which acts like another seed. */
