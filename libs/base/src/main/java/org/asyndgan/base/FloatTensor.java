@@ -231,7 +231,6 @@ public final class FloatTensor {
         return true;
     }
 
-    /** Compares shapes and values bitwise. */
     /** Returns this image on the left and another of the same shape [C, H, W] on the right, [C, H, 2W]. */
     public FloatTensor beside(FloatTensor right) {
         int width = dim(2);
@@ -242,6 +241,7 @@ public final class FloatTensor {
                 2 * width);
     }
 
+    /** Compares shapes and values bitwise. */
     @Override
     public boolean equals(Object other) {
         return other instanceof FloatTensor that
