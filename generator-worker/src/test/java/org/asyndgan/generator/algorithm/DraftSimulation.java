@@ -359,6 +359,16 @@ class DraftSimulation {
                 .allMatch(uses -> uses <= 12);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "16, 1"})
+    void sitesShareTheDraftsEmbeddingOnlyWithoutASiteCode(int siteCode, int secondRow) {
+        run = run.with("generator.siteCode", siteCode);
+        start(bright, dark);
+        runTo(2);
+
+        assertThat(sites).map(site -> generator.style(site.id).draft().index()).containsExactly(0, secondRow);
+    }
+
     @Test
     void dropsAnAnswerThatIsNoImage() {
         dark.error = batch -> batch.id().sequence() == 1 ? 5 : 0;

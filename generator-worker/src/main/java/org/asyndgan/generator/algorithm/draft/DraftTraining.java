@@ -304,7 +304,7 @@ public final class DraftTraining {
                 .toList();
         boolean hasBodies = masks.hasBodies(site);
         return new DraftStyle(
-                order.indexOf(site) % DraftStyle.COUNT,
+                run.generator().siteCode() == 0 ? 0 : order.indexOf(site) % DraftStyle.COUNT,
                 run.channels(),
                 means,
                 hasBodies,

@@ -15,7 +15,7 @@ import org.asyndgan.protocol.RunSettings;
 /**
  * What the draft network needs to imitate the denoiser of one site.
  *
- * @param index the site's row of the site embedding, 0 to {@value #COUNT} - 1
+ * @param index the site's row of the site embedding, 0 to {@value #COUNT} - 1; 0 for all sites without a site code
  * @param means the mean intensity of each class and channel, [K, C] row-major, in [-1, 1]
  * @param hasBodies whether the site's masks have the body class, so that class 0 is the air around the patient
  * @param isBackgroundBlack whether that air is always -1
