@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +19,9 @@ import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
@@ -43,7 +46,9 @@ import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.memory.MemoryLog;
 import org.asyndgan.protocol.port.SiteInbox;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -325,6 +330,32 @@ class DraftSimulation {
         assertThat(generator.version()).isEqualTo(new GeneratorVersion(2, step));
         runTo(18);
         assertThat(loop.publishSamples()).isTrue();
+    }
+
+    /** A site borrows the whole style if it has no denoiser, and otherwise the means of the classes that it lacks. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anErasureRemovesTheMeansThatAnotherSiteHasBorrowed(boolean hasDenoiser, @TempDir Path folder) {
+        dark.hasDenoiser = hasDenoiser;
+        dark.lesion = Double.NaN;
+        start(bright, dark);
+        runTo(4);
+        Style borrowed = generator.style(dark.id);
+        assertThat((double) borrowed.draft().means().get(1)).isCloseTo(bright.lesion, within(0.05));
+        assertThat(savedWithout(Set.of(), folder).style(dark.id)).contains(borrowed);
+
+        GeneratorSnapshot erased = savedWithout(Set.of(bright.id), folder);
+
+        assertThat(erased.sites()).containsExactly(dark.id);
+        assertThat(erased.style(bright.id)).isEmpty();
+        assertThat(erased.style(dark.id).orElseThrow().draft().means().get(1)).isZero();
+    }
+
+    private GeneratorSnapshot savedWithout(Set<SiteId> erased, Path folder) {
+        new SnapshotFolder(folder, TrainingIdentity.of(run, "generator"), warning -> {})
+                .save(0, CentralGenerator.without(erased, generator.snapshot(0)));
+        return new GeneratorSnapshot(
+                SnapshotFolder.latestIn(folder, warning -> {}).orElseThrow());
     }
 
     @Test

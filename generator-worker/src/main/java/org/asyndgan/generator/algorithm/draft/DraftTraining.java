@@ -2,7 +2,6 @@ package org.asyndgan.generator.algorithm.draft;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -96,7 +96,7 @@ public final class DraftTraining {
             sites.put(site, new SiteAnswers(IntensitySums.empty(run.classes(), run.channels())));
         }
         SplittableRandom random = random("open", batch);
-        DraftStyle style = style(site, Set.of(site));
+        DraftStyle style = styles().own(site, Set.of(site));
         sites.get(site).openBatch(batch.sequence(), batchSize, random, () -> newChain(site, style, random));
     }
 
@@ -171,7 +171,7 @@ public final class DraftTraining {
                 .toList();
         site.remember(answered, (int) Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
         SplittableRandom random = random("fold", batch);
-        site.idle.addAll(advance(chains, answered, style(batch.site(), shares.keySet()), random));
+        site.idle.addAll(advance(chains, answered, styles().own(batch.site(), shares.keySet()), random));
         for (int i = 0; i < UPDATES_PER_ANSWER; i++) {
             update(shares.keySet(), progress, random);
         }
@@ -253,9 +253,9 @@ public final class DraftTraining {
         NoisyBatch batch = inputOf(
                 samples,
                 IntStream.of(chosen)
-                        .mapToObj(i -> styles.computeIfAbsent(owners.get(i), site -> style(site, usable)))
+                        .mapToObj(i -> styles.computeIfAbsent(owners.get(i), site -> styles().own(site, usable)))
                         .toList());
-        long[] classCounts = pooled(usable).classCounts();
+        long[] classCounts = styles().pooled(usable).classCounts();
         if (Arrays.stream(classCounts).sum() > 0) {
             accumulate(batch, NoisySample.stack(samples, NoisySample::denoised), Diffusion.classWeights(classCounts));
         }
@@ -285,35 +285,9 @@ public final class DraftTraining {
                 batch, FloatTensor.adopt(targets, answers.shape()), FloatTensor.adopt(weights, answers.shape())));
     }
 
-    private IntensitySums pooled(Collection<SiteId> among) {
-        return sites.keySet().stream()
-                .filter(among::contains)
-                .map(site -> sites.get(site).sums)
-                .reduce(IntensitySums.empty(run.classes(), run.channels()), IntensitySums::plus);
-    }
-
-    /**
-     * Returns the style of a site that has had a batch. A class or channel for which it has never answered gets the mean
-     * of the {@code usable} sites.
-     */
-    public DraftStyle style(SiteId site, Set<SiteId> usable) {
-        IntensitySums own = sites.get(site).sums;
-        IntensitySums all = pooled(usable);
-        List<Float> means = IntStream.range(0, own.sums().length)
-                .mapToObj(i -> (float) own.mean(i, all.mean(i, 0)))
-                .toList();
-        boolean hasBodies = masks.hasBodies(site);
-        return new DraftStyle(
-                run.generator().siteCode() == 0 ? 0 : order.indexOf(site) % DraftStyle.COUNT,
-                run.channels(),
-                means,
-                hasBodies,
-                hasBodies && own.isBackgroundBlack());
-    }
-
-    /** The sites that have had a batch. */
-    public List<SiteId> sites() {
-        return List.copyOf(order);
+    /** A view of the sites' current styles. */
+    public DraftStyles styles() {
+        return new DraftStyles(run, List.copyOf(order), site -> sites.get(site).sums, masks::hasBodies);
     }
 
     /** Frees the chains and the buffer after the last step. */
@@ -417,6 +391,12 @@ public final class DraftTraining {
      * @param sites in the order of their first batch
      */
     public record State(long updates, List<SiteSummary> sites) {
+
+        public DraftStyles styles(RunSettings run, Predicate<SiteId> hasBodies) {
+            List<SiteId> order = sites.stream().map(SiteSummary::site).toList();
+            return new DraftStyles(
+                    run, order, site -> sites.get(order.indexOf(site)).sums(), hasBodies);
+        }
 
         /** Forgets a site's samples and class means. It keeps its place, so the others keep their embeddings. */
         public State without(SiteId site) {

@@ -1,7 +1,7 @@
 package org.asyndgan.generator.algorithm.folding;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -305,22 +306,9 @@ public final class CentralGenerator implements AutoCloseable {
         return styles.computeIfAbsent(site, own -> new Style(own, masks.hasBodies(own), draftStyle(own)));
     }
 
-    /**
-     * A site that the draft network has not learnt from borrows the style of one that it has. Preferred is a site that is
-     * still in use, then one that agrees in sharing bodies, then the one with most answers.
-     */
     private DraftStyle draftStyle(SiteId site) {
-        if (drafts.isEmpty()) {
-            return DraftStyle.NONE;
-        }
         Set<SiteId> learnt = state.learntByDraft(run.weighting());
-        DraftTraining training = drafts.get().training;
-        return training.sites().stream()
-                .max(Comparator.<SiteId, Boolean>comparing(learnt::contains)
-                        .thenComparing(site::equals)
-                        .thenComparing(other -> masks.hasBodies(other) == masks.hasBodies(site))
-                        .thenComparing(other -> members().get(other).draft().gradients()))
-                .map(source -> training.style(source, learnt))
+        return drafts.map(own -> own.training.styles().ownOrBorrowed(site, learnt, state::draftAnswers))
                 .orElse(DraftStyle.NONE);
     }
 
@@ -418,8 +406,7 @@ public final class CentralGenerator implements AutoCloseable {
                 ofDraft.map(Snapshot::state).orElse(null),
                 members().keySet().stream()
                         .filter(site -> !isErased(site))
-                        .map(this::style)
-                        .toList(),
+                        .collect(Collectors.toMap(site -> site, masks::hasBodies)),
                 origin().orElse(null));
         return new Snapshot<>(saved, tensors);
     }
@@ -463,7 +450,7 @@ public final class CentralGenerator implements AutoCloseable {
      *
      * @param earlierSteps the steps whose weights are still needed by open batches
      * @param draftOrNull null in a run without a draft
-     * @param styles of all members that are not erased, needed to generate images from the snapshot
+     * @param hasBodies for all members that are not erased, needed to generate images from the snapshot
      * @param originOrNull the value of {@link #origin}, needed to export weights from the snapshot
      */
     public record Saved(
@@ -471,16 +458,22 @@ public final class CentralGenerator implements AutoCloseable {
             RunState run,
             List<Long> earlierSteps,
             DraftTraining.State draftOrNull,
-            List<Style> styles,
+            Map<SiteId, Boolean> hasBodies,
             WeightsOrigin originOrNull) {
 
+        public Saved {
+            hasBodies = Collections.unmodifiableMap(new TreeMap<>(hasBodies));
+        }
+
         private Saved without(SiteId site) {
+            Map<SiteId, Boolean> others = new TreeMap<>(hasBodies);
+            others.remove(site);
             return new Saved(
                     journalPosition,
                     run,
                     earlierSteps,
                     draftOrNull == null ? null : draftOrNull.without(site),
-                    styles.stream().filter(style -> !style.site().equals(site)).toList(),
+                    others,
                     originOrNull);
         }
     }

@@ -1,9 +1,13 @@
 package org.asyndgan.generator.algorithm.folding;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStage;
@@ -33,8 +37,7 @@ public final class GeneratorSnapshot {
 
     /** The sites whose style may be used. */
     public List<SiteId> sites() {
-        return snapshot.state().styles().stream()
-                .map(Style::site)
+        return snapshot.state().hasBodies().keySet().stream()
                 .filter(site ->
                         snapshot.state().run().members().get(site).status().allowsUse())
                 .toList();
@@ -42,9 +45,16 @@ public final class GeneratorSnapshot {
 
     /** Returns the style of any site that had joined and is not erased; empty for another site. */
     public Optional<Style> style(SiteId site) {
-        return snapshot.state().styles().stream()
-                .filter(style -> style.site().equals(site))
-                .findAny();
+        CentralGenerator.Saved saved = snapshot.state();
+        Map<SiteId, Boolean> hasBodies = saved.hasBodies();
+        Set<SiteId> learnt = new TreeSet<>(saved.run().learntByDraft(run.weighting()));
+        learnt.retainAll(hasBodies.keySet());
+        DraftStyle draft = saved.draftOrNull() == null
+                ? DraftStyle.NONE
+                : saved.draftOrNull()
+                        .styles(run, other -> hasBodies.getOrDefault(other, false))
+                        .ownOrBorrowed(site, learnt, saved.run()::draftAnswers);
+        return Optional.ofNullable(hasBodies.get(site)).map(own -> new Style(site, own, draft));
     }
 
     /**

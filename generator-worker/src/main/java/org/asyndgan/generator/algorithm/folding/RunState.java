@@ -93,6 +93,10 @@ public record RunState(
                 .count();
     }
 
+    long draftAnswers(SiteId member) {
+        return members.get(member).draft().gradients();
+    }
+
     /** Whether an open batch is a draft batch. */
     boolean isDraft(BatchId batch) {
         return generatedAt(batch) < draftSteps;
