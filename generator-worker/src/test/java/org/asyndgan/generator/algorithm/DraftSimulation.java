@@ -412,6 +412,33 @@ class DraftSimulation {
                 .satisfies(drop -> assertThat(drop.why().kind()).isEqualTo(Rejection.Kind.FAULTY));
     }
 
+    @ParameterizedTest
+    @EnumSource(FoldMode.class)
+    void anAnswerThatIsAllNaNDoesNotCountAndIsNoFault(FoldMode mode) {
+        run = run.with("mode", mode);
+        bright.error = batch -> Double.NaN;
+        start(bright, dark);
+        runTo(11);
+        restart();
+
+        assertThat(generator.state().denoisers()).isOne();
+        assertThat(generator.style(bright.id).draft())
+                .isEqualTo(generator.style(dark.id).draft());
+        assertThat(generator.snapshot(0).tensor("draft.denoised.bright"))
+                .as("the buffer")
+                .doesNotContain(Float.NaN);
+        assertThat(generator.members().get(bright.id).status()).isEqualTo(FoldRecord.Status.JOINED);
+    }
+
+    @Test
+    void waitsIfEveryAnswerOfTheDraftWasAllNaN() {
+        dark.error = batch -> Double.NaN;
+        start(dark);
+        runTo(12);
+
+        assertWaitsForADenoiser();
+    }
+
     @Test
     void takesWhatASiteDoesNotKnowFromTheOthers() {
         dark.lesion = Double.NaN;

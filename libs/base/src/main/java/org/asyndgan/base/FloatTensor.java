@@ -4,6 +4,7 @@ import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * An array of 32-bit floats in row-major order with its shape, usually [B, C, H, W].
@@ -239,6 +240,10 @@ public final class FloatTensor {
                 dim(0),
                 dim(1),
                 2 * width);
+    }
+
+    public boolean isAllNaN() {
+        return IntStream.range(0, values.length).allMatch(i -> Float.isNaN(values[i]));
     }
 
     /** Compares shapes and values bitwise. */

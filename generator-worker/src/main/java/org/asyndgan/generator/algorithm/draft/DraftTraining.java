@@ -169,7 +169,9 @@ public final class DraftTraining {
         List<NoisySample> answered = IntStream.range(0, chains.size())
                 .mapToObj(row -> chains.get(row).withDenoised(bounded(answer.row(row), chains.get(row))))
                 .toList();
-        site.remember(answered, (int) Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
+        if (!answer.isAllNaN()) {
+            site.remember(answered, (int) Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
+        }
         SplittableRandom random = random("fold", batch);
         site.idle.addAll(advance(chains, answered, styles().own(batch.site(), shares.keySet()), random));
         for (int i = 0; i < UPDATES_PER_ANSWER; i++) {
@@ -247,6 +249,9 @@ public final class DraftTraining {
                 buffered.addAll(own.buffer);
             }
         });
+        if (buffered.isEmpty()) {
+            return;
+        }
         int[] chosen = random.ints(batchSize, 0, buffered.size()).toArray();
         List<NoisySample> samples = IntStream.of(chosen).mapToObj(buffered::get).toList();
         Map<SiteId, DraftStyle> styles = new TreeMap<>();
@@ -256,9 +261,7 @@ public final class DraftTraining {
                         .mapToObj(i -> styles.computeIfAbsent(owners.get(i), site -> styles().own(site, usable)))
                         .toList());
         long[] classCounts = styles().pooled(usable).classCounts();
-        if (Arrays.stream(classCounts).sum() > 0) {
-            accumulate(batch, NoisySample.stack(samples, NoisySample::denoised), Diffusion.classWeights(classCounts));
-        }
+        accumulate(batch, NoisySample.stack(samples, NoisySample::denoised), Diffusion.classWeights(classCounts));
         if (!Double.isFinite(trainer.step(progress))) {
             throw new CodedException(
                     ErrorCode.GENERATOR_DIVERGED,

@@ -167,7 +167,9 @@ public final class FoldPlanner {
         for (PendingAnswers.Waiting answer : due) {
             BatchId batch = answer.gradient().batch();
             long staleness = state.version().step() - state.generatedAt(batch);
-            double weight = policy.weight(shares.get(batch.site()), staleness);
+            // An honest site may know no pixel of a batch. Its chains must still advance, so the answer is not dropped.
+            boolean isEmpty = answer.gradient().gradient().isAllNaN();
+            double weight = isEmpty ? 0 : policy.weight(shares.get(batch.site()), staleness);
             folds.add(new Fold(batch, state.generatedAt(batch), staleness, weight, answer.offset(), answer.norm()));
         }
         folds.sort(Comparator.comparingLong(Fold::generatedAt));

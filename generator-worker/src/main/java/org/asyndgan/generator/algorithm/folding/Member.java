@@ -23,7 +23,7 @@ import org.asyndgan.protocol.RunStage;
  * @param until if its status does not allow the use of its masks, the last step at which it did
  * @param nextSequence number of its next batch
  * @param open the site's unanswered batches, as a map from sequence number to the step that generated the batch
- * @param draft its denoiser's answers that have been folded
+ * @param draft its denoiser's answers that have been folded, except those that were all NaN
  * @param contribution its discriminator's gradients that have been folded
  */
 public record Member(
@@ -99,7 +99,7 @@ public record Member(
 
     Member folding(FoldRecord.Fold fold, RunStage stage) {
         Member counted = stage == RunStage.DRAFTING
-                ? with(nextSequence, open, draft.plus(fold), contribution)
+                ? with(nextSequence, open, fold.weight() == 0 ? draft : draft.plus(fold), contribution)
                 : with(nextSequence, open, draft, contribution.plus(fold));
         return counted.closing(fold.batch());
     }
