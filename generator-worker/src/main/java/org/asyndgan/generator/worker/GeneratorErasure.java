@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -50,6 +51,7 @@ public final class GeneratorErasure {
     private final Path states;
     private final SiteId site;
     private final Consumer<String> lines;
+    private final Predicate<String> confirms;
 
     /**
      * Prepares an erasure.
@@ -57,19 +59,22 @@ public final class GeneratorErasure {
      * @param link with the operator's permissions
      * @param states the generator's {@code --state}, with one subfolder per run
      * @param lines receives the report
+     * @param confirms puts a question to the operator
      */
-    public GeneratorErasure(LinkSettings link, Path states, SiteId site, Consumer<String> lines) {
+    public GeneratorErasure(
+            LinkSettings link, Path states, SiteId site, Consumer<String> lines, Predicate<String> confirms) {
         this.link = link;
         this.states = states.toAbsolutePath();
         this.site = site;
         this.lines = lines;
+        this.confirms = confirms;
     }
 
     /**
      * Erases the site from the named run, or else from all runs. Repeating the call completes an interrupted one.
      *
      * @throws CodedException ADG-356 if no such run has the site, or the state folder is missing, lacks an unfinished
-     *     run, or cannot be changed
+     *     run, or cannot be changed, or the deletion of a finished data set is not confirmed
      */
     public void eraseFrom(Optional<String> name) {
         if (!Files.isDirectory(states)) {
@@ -134,9 +139,17 @@ public final class GeneratorErasure {
                         .add(new StateHandover(state))
                         .takeOver(() -> note("Waiting for the generator to save its state."));
             }
+            // The run may have finished while this command was waiting.
+            boolean isFinished = resources.add(new RunCatalog(link)).isFinished(run.name());
+            boolean isInSamples = topics.isInSamples(site);
+            if (isInSamples && isFinished && run.generator().realMasks()) {
+                confirmDeletion(run);
+            }
             // The mark comes first, because a generator can only restore the changed snapshots if it knows why.
             topics.mark(site);
-            eraseSamples(run, topics);
+            if (isInSamples) {
+                eraseSamples(run, topics, isFinished);
+            }
             topics.deleteRecords(site);
             note("Deleted the masks, manifests, batches, answers, events, dead letters and previews of " + site + ".");
             eraseSnapshots(state);
@@ -147,19 +160,28 @@ public final class GeneratorErasure {
         }
     }
 
-    private void eraseSamples(RunSettings run, SiteErasure topics) {
-        if (!topics.isInSamples(site)) {
-            return;
+    private void confirmDeletion(RunSettings run) {
+        Path state = stateOf(run);
+        note(
+                "The published data set has the site's real masks. Unless it was exported, the brokers hold its only copy.");
+        note(
+                SnapshotFolder.isUsed(state)
+                        ? "To make it again, the generator needs the snapshot of its last step, and enough other sites."
+                        : "It cannot be made again, because there is no snapshot in " + state + ".");
+        if (!confirms.test("Delete the data set of run " + run.name() + "?")) {
+            throw new CodedException(
+                    ErrorCode.ERASURE_INCOMPLETE,
+                    "The erasure stopped before it changed run " + run.name()
+                            + ", because the deletion of its data set was"
+                            + " not confirmed. Repeat the command and answer yes, or choose another run with --run.");
         }
-        // The run may have finished while this command was waiting.
-        try (RunCatalog catalog = new RunCatalog(link)) {
-            if (!catalog.isFinished(run.name())) {
-                topics.deleteSamples();
-                note("Deleted the samples published so far. The generator publishes the data set without the site.");
-                return;
-            }
-        }
-        if (run.generator().realMasks()) {
+    }
+
+    private void eraseSamples(RunSettings run, SiteErasure topics, boolean isFinished) {
+        if (!isFinished) {
+            topics.deleteSamples();
+            note("Deleted the samples published so far. The generator publishes the data set without the site.");
+        } else if (run.generator().realMasks()) {
             topics.deleteSamples();
             note("Deleted the published data set, which had the site's real masks. The generator file remains, with"
                     + " the site's style. Start the generator once more to make both again from its last snapshot.");

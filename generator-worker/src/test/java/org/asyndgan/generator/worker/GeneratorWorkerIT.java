@@ -33,6 +33,7 @@ import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
+import org.asyndgan.kafka.link.SiteErasure;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.TopicProvisioner;
 import org.asyndgan.localstack.LocalStack;
@@ -174,7 +175,7 @@ class GeneratorWorkerIT {
         Running goes = site(gone, Map.of(), Map.of());
         Running first = generator("one", Map.of(SITES, "mercy,gone"), TINY);
         until(() -> gone.latestStep == 2, first, stays, goes);
-        var elsewhere = new GeneratorErasure(link(), results, new SiteId("gone"), line -> {});
+        var elsewhere = new GeneratorErasure(link(), results, new SiteId("gone"), line -> {}, question -> false);
         assertThatThrownBy(() -> elsewhere.eraseFrom(Optional.empty())).hasMessageContainingAll("[one]", "(ADG-356)");
         first.stop();
         goes.stop();
@@ -202,7 +203,7 @@ class GeneratorWorkerIT {
         site(new ScriptedSite("gone"), Map.of(), Map.of());
         ends(generator("one", Map.of(SITES, "mercy,gone"), TINY), Worker.DONE);
         List<String> lines = new ArrayList<>();
-        var erasure = new GeneratorErasure(link(), state, new SiteId("gone"), lines::add);
+        var erasure = new GeneratorErasure(link(), state, new SiteId("gone"), lines::add, question -> true);
 
         SyntheticSample first = samples().get(0);
         erasure.eraseFrom(Optional.empty());
@@ -232,9 +233,27 @@ class GeneratorWorkerIT {
                         .styles())
                 .extracting(style -> style.site().slug())
                 .containsExactly("mercy");
-        assertThatThrownBy(() ->
-                        new GeneratorErasure(link(), state, new SiteId("typo"), lines::add).eraseFrom(Optional.empty()))
+        assertThatThrownBy(() -> new GeneratorErasure(link(), state, new SiteId("typo"), lines::add, question -> true)
+                        .eraseFrom(Optional.empty()))
                 .hasMessageContainingAll("typo", "(ADG-356)");
+    }
+
+    @Test
+    void anErasureAsksBeforeItDeletesAFinishedDataSet() throws IOException {
+        site(mercy, Map.of(), Map.of());
+        ends(generator("one", Map.of(SITES, "mercy"), TINY), Worker.DONE);
+        FolderTree.remove(state.resolve("one/generator"));
+        List<String> lines = new ArrayList<>();
+        var erasure = new GeneratorErasure(link(), state, new SiteId("mercy"), lines::add, question -> false);
+
+        assertThatThrownBy(() -> erasure.eraseFrom(Optional.empty()))
+                .hasMessageContainingAll("not confirmed", "(ADG-356)");
+
+        assertThat(String.join("\n", lines)).contains("only copy", "cannot be made again");
+        assertThat(samples()).hasSize(4);
+        try (SiteErasure topics = new SiteErasure(link(), settings())) {
+            assertThat(topics.marked()).isEmpty();
+        }
     }
 
     private RunSettings settings() {
@@ -360,7 +379,8 @@ class GeneratorWorkerIT {
         Running generator = generator("one", Map.of(SITES, "mercy,gone"), endless);
         until(() -> generator.waitingFor().contains("publishing"), generator, site);
 
-        new GeneratorErasure(link(), state, new SiteId("gone"), line -> {}).eraseFrom(Optional.empty());
+        new GeneratorErasure(link(), state, new SiteId("gone"), line -> {}, question -> false)
+                .eraseFrom(Optional.empty());
         until(() -> !samples().isEmpty(), generator, site);
 
         generator.stop();

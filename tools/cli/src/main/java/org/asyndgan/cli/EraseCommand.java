@@ -1,6 +1,11 @@
 package org.asyndgan.cli;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.Optional;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.generator.worker.GeneratorErasure;
@@ -17,7 +22,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Deletes a site's masks, answers and previews from the topics and from the generator's snapshots, for good.",
             "Run it on the generator's machine, with the operator's kit. A running generator pauses briefly and continues"
-                    + " without the site. The command ends by listing what it cannot remove."
+                    + " without the site. The command asks before it deletes a finished data set, and ends by listing what it cannot remove."
         },
         footer = "  ./asyndgan erase --site mercy --kit federation/operator")
 @MainOptions({"--site", "--kit", "--run", "--state"})
@@ -44,11 +49,22 @@ public final class EraseCommand implements Runnable {
     @Override
     public void run() {
         LogFile.anywhere();
+        PrintWriter out = spec.commandLine().getOut();
+        Iterator<String> answers = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                .lines()
+                .iterator();
         new GeneratorErasure(
                         flags.link(),
                         state,
                         new SiteId(site),
-                        spec.commandLine().getOut()::println)
+                        out::println,
+                        question -> confirms(question, out, answers))
                 .eraseFrom(Optional.ofNullable(run));
+    }
+
+    static boolean confirms(String question, PrintWriter out, Iterator<String> answers) {
+        out.println(question + " Type yes and press Enter. Any other answer cancels.");
+        out.flush();
+        return answers.hasNext() && answers.next().strip().equalsIgnoreCase("yes");
     }
 }
