@@ -13,7 +13,7 @@ public enum AuditEvent {
     APPROVED,
     /** The worker has approved a run, as its policy allows. Valid only while automatic approval is enabled. */
     AUTO_APPROVED,
-    /** A person has declined a run, or withdrawn its approval. */
+    /** A person has declined a run, or withdrawn its approval. The worker repeats a decline that the log has lost. */
     DECLINED,
     /** The brokers have stored the decline of a run that the site had joined. The text is the reported state. */
     WITHDRAWN,

@@ -19,6 +19,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -110,6 +111,8 @@ public final class SiteHistory {
             resumptions += isDeclined(approval.run(), approval.sha256()) ? 1 : 0;
             approvals++;
             run.isDeclined = false;
+            // If the site is still in use, its decline was never published.
+            run.explainsPublishedDecline &= !run.isInUse;
             declinedFiles.remove(approval.sha256());
             isLatestDecisionADecline = false;
             newRuns.reset();
@@ -130,11 +133,15 @@ public final class SiteHistory {
     private void applyDecline(AuditEntry decline) {
         declinedFiles.add(decline.sha256());
         isLatestDecisionADecline = true;
-        newRuns.reset();
+        // The worker copies declines from the brokers, where the centre could forge them.
+        if (!decline.by().equals(AuditEntry.WORKER)) {
+            newRuns.reset();
+        }
         runs.values().forEach(Run::endAutomaticApproval);
         Run run = runs.get(decline.run());
         if (run != null) {
             run.isDeclined = true;
+            run.explainsPublishedDecline = true;
             run.approval = Optional.empty();
             run.decision = describe(decline);
         }
@@ -187,6 +194,11 @@ public final class SiteHistory {
     /** A decline applies to every run file of that name, so that a centre cannot bypass it by swapping the file. */
     public synchronized boolean isDeclined(String name, String sha256) {
         return declinedFiles.contains(sha256) || (runs.containsKey(name) && runs.get(name).isDeclined);
+    }
+
+    /** Whether a decline in this log may be the site's latest manifest, even if the run has been approved again. */
+    public synchronized boolean explainsPublishedDecline(String name) {
+        return runs.containsKey(name) && runs.get(name).explainsPublishedDecline;
     }
 
     /** Returns the entry, by a person or automatic, that currently approves a run file under these terms. */
@@ -310,6 +322,7 @@ public final class SiteHistory {
         long reviews;
         boolean isOpen;
         boolean isDeclined;
+        boolean explainsPublishedDecline;
         boolean isInUse;
         Optional<AuditEntry> approval = Optional.empty();
         String decision = "";
@@ -329,8 +342,10 @@ public final class SiteHistory {
 
         void applyState(AuditEntry entry) {
             state = entry.text();
+            explainsPublishedDecline &= isDeclined || state.startsWith(ParticipationState.DECLINED.label());
             if (entry.type() == AuditEvent.WITHDRAWN) {
                 isInUse = false;
+                explainsPublishedDecline = true;
             } else if (state.equals(Participation.JOINED.toString())) {
                 isInUse = true;
             }

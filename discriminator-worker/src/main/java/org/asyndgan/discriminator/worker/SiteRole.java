@@ -46,6 +46,7 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunSelector;
 import org.asyndgan.runtime.RunTask;
@@ -341,6 +342,21 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 ? new Participation(ParticipationState.AWAITING_APPROVAL, reason)
                 : new Participation(
                         ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
+    }
+
+    @Override
+    public boolean hasPublishedDecline(RunSettings run) {
+        try (SiteLink topics = new SiteLink(link, run, properties.site())) {
+            return topics.latestManifest()
+                    .map(SiteManifest::participation)
+                    .equals(Optional.of(RunFacts.DECLINED_BY_PERSON));
+        } catch (TransportException e) {
+            if (e.isRetriable()) {
+                throw e;
+            }
+            LOG.warn("Cannot read the site's last state run={} because={}", run.name(), e.getMessage());
+            return false;
+        }
     }
 
     /** Most failures are only logged, because a run whose topics were deleted must not stop work on another run. */

@@ -271,9 +271,19 @@ final class SiteRuns implements RunSelector {
         if (runs.containsKey(run)) {
             runs.get(run).replaceReview(reviewed);
         } else {
+            restoreLostDecline(run);
             runs.put(run, new OpenRun(run, reviewed));
         }
         justRead = Optional.of(run);
+    }
+
+    /** An audit log from a backup lacks later declines, and joining again would undo them at the centre. */
+    private void restoreLostDecline(RunSettings run) {
+        if (!log.history().explainsPublishedDecline(run.name()) && site.hasPublishedDecline(run)) {
+            String reason = "the brokers hold a decline that the audit log lacks, as after restoring a backup";
+            LOG.warn("Declined again until someone approves it run={} because={}", run.name(), reason);
+            restrict(entry(run, AuditEvent.DECLINED, reason));
+        }
     }
 
     /** Only a person may decline a run once it has been approved, so the site waits for one instead. */
@@ -511,6 +521,9 @@ final class SiteRuns implements RunSelector {
 
         /** Whether a file that was approved for a run is missing or has changed. */
         boolean hasChangedFiles(RunSettings run);
+
+        /** Whether the site's latest manifest on the brokers says that a person has declined the run. */
+        boolean hasPublishedDecline(RunSettings run);
 
         /**
          * Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one.

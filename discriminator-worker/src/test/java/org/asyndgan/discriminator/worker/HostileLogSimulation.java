@@ -322,6 +322,11 @@ class HostileLogSimulation {
         }
 
         @Override
+        public boolean hasPublishedDecline(RunSettings run) {
+            return false;
+        }
+
+        @Override
         public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
             assertThat(announcement.participation()).isNotEqualTo(Participation.JOINED);
             return true;

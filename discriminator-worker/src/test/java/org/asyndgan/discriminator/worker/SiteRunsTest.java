@@ -55,6 +55,7 @@ class SiteRunsTest implements SiteRuns.Site {
     private boolean hasChangedFiles;
     private boolean isUnreadable;
     private boolean rejectsManifests;
+    private boolean hasPublishedDecline;
     private Instant now = Instant.now();
     private final InstantSource clock = () -> now;
 
@@ -91,6 +92,46 @@ class SiteRunsTest implements SiteRuns.Site {
         terms = approved;
         assertThat(start(Approval.MANUAL).select(List.of(sameName))).isEmpty();
         assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+    }
+
+    @Test
+    void adoptsAPublishedDeclineOnlyIfTheLogLacksIt() {
+        joined(OLD);
+        person().decline("old", "Ada", "");
+        start(Approval.MANUAL).select(List.of(OLD));
+        hasPublishedDecline = true;
+        approve(OLD);
+
+        SiteRuns runs = start(Approval.MANUAL);
+        assertThat(runs.select(List.of(OLD))).contains(OLD);
+        runs.activate(OLD);
+        runs.changing(OLD, Participation.JOINED);
+
+        // The site has joined again, so a decline on the brokers is now a second one.
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
+        assertThat(published).endsWith("old " + RunFacts.DECLINED_BY_PERSON);
+    }
+
+    @Test
+    void aDeclineThatWasNeverPublishedDoesNotHideALaterOne() {
+        joined(OLD);
+        person().decline("old", "Ada", "");
+        approve(OLD);
+        hasPublishedDecline = true;
+
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
+    }
+
+    @Test
+    void forgedDeclinesDoNotLiftTheLimitOnNewRuns() {
+        hasPublishedDecline = true;
+
+        start(Approval.MANUAL)
+                .select(LongStream.range(0, 30)
+                        .mapToObj(i -> OLD.with("name", "run-" + i))
+                        .toList());
+
+        assertThat(published).hasSize(SiteHistory.MAX_UNDECIDED_RUNS).allMatch(state -> state.contains("declined"));
     }
 
     @Test
@@ -621,6 +662,11 @@ class SiteRunsTest implements SiteRuns.Site {
         return run.equals(misfit)
                 ? new SiteRuns.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
                 : new SiteRuns.Offer("8 masks", terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));
+    }
+
+    @Override
+    public boolean hasPublishedDecline(RunSettings run) {
+        return hasPublishedDecline;
     }
 
     @Override

@@ -569,6 +569,27 @@ class SiteWorkerIT {
     }
 
     @Test
+    void aRestoredBackupDoesNotUndoALaterDecline() throws IOException {
+        RunSettings run = open(RUN);
+        Started site = answer(start(Map.of()), run, 0, 1);
+        byte[] backup = Files.readAllBytes(person().log().file());
+        person().decline(run.name(), "Ada", "");
+        site.until(() -> presences(run).contains(ParticipationState.DECLINED));
+        site.stop();
+        int before = presences(run).size();
+
+        Files.write(person().log().file(), backup);
+        Started restored = start(Map.of());
+        restored.until(() -> presences(run).size() > before);
+
+        assertThat(presences(run).stream().skip(before)).containsOnly(ParticipationState.DECLINED);
+        assertThat(person().log().file()).content().containsPattern("DECLINED.*backup");
+
+        approve(run);
+        answer(restored, run, 1, 2);
+    }
+
+    @Test
     void aFinishedRunThatIsOpenedAgainNeedsANewApproval() {
         RunSettings run = open(RUN);
         Started site = start(manualApproval());

@@ -146,6 +146,16 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         return scanner.end(topics.sites(site)) > 0;
     }
 
+    /** The last manifest that any worker of this site has published in the run, if it is readable. */
+    public Optional<SiteManifest> latestManifest() {
+        Topic<SiteManifest> topic = topics.sites(site);
+        long end = scanner.end(topic);
+        return end == scanner.start(topic)
+                ? Optional.empty()
+                : scanner.at(topic, end - 1)
+                        .flatMap(record -> registry.read(topic, record.value()).valid());
+    }
+
     /** Whether the site has ever shared a mask in this run. */
     public boolean hasSharedMasks() {
         return scanner.end(topics.masks(site)) > 0;
