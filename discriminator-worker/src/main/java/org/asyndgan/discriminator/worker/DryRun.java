@@ -135,6 +135,7 @@ final class DryRun {
         try {
             requireEmpty(folder);
             PrivateFiles.createFolder(folder);
+            Files.writeString(folder.resolve(SitePurge.MARKER), "");
             String verdict = violation.orElse("The run is within the site's policy.");
             if (violation.isEmpty() && plan.obstacle().isEmpty()) {
                 verdict += "\n" + tryDenoiser(plan, folder.resolve("never-sent"), progress);
@@ -159,14 +160,16 @@ final class DryRun {
         }
     }
 
-    /** Whether a dry run has written patient data to this folder. */
-    static boolean hasWritten(Path folder) {
-        return Files.isDirectory(folder.resolve("never-sent")) || Files.isRegularFile(folder.resolve("masks.json"));
+    /** Whether a folder looks like a dry run's. Only the marker proves that it is one. */
+    static boolean mayHaveWritten(Path folder) {
+        return Stream.of(SitePurge.MARKER, "never-sent", "masks.json")
+                .map(folder::resolve)
+                .anyMatch(Files::exists);
     }
 
     private static void requireEmpty(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
-            if (files.findAny().isPresent()) {
+            if (files.anyMatch(file -> !file.endsWith(SitePurge.MARKER))) {
                 throw unusable(
                         folder, "is not empty, and its files could be mistaken for what the site" + " publishes", null);
             }

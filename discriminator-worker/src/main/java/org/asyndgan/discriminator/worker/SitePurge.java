@@ -26,6 +26,9 @@ import org.asyndgan.discriminator.approval.SiteHistory;
  */
 public final class SitePurge {
 
+    /** The empty file with which a dry run or an evaluation marks a folder that held nothing before. */
+    public static final String MARKER = ".asyndgan-purgeable";
+
     private final AuditLog log;
     private final Path state;
     private final Consumer<String> out;
@@ -92,22 +95,31 @@ public final class SitePurge {
         remove(state.resolve("inspect.png"), "a contact sheet with real images");
         // One folder can be of several kinds, because a dry run or an evaluation may be named after its run.
         for (Path folder : entries(state, name -> true)) {
-            if (Files.isDirectory(folder.resolve("site-" + site))) {
-                remove(
-                        folder.resolve("site-" + site),
-                        "the denoiser and the discriminator of run " + folder.getFileName());
-            }
-            if (Files.exists(folder.resolve("results/settings.json"))) {
-                remove(folder.resolve("results"), "an evaluation's real images and scores per patient");
-            }
-            if (DryRun.hasWritten(folder)) {
-                remove(folder, "a dry run's masks and real images");
+            removeIfMarked(
+                    folder.resolve("site-" + site),
+                    "run.json",
+                    "the denoiser and the discriminator of run " + folder.getFileName());
+            removeIfMarked(folder.resolve("results"), MARKER, "an evaluation's real images and scores per patient");
+            if (DryRun.mayHaveWritten(folder)) {
+                removeIfMarked(folder, MARKER, "a dry run's masks and real images");
             }
             keep(folder.resolve("report.html"), "an evaluation's report, which shows real images; delete it yourself");
             keep(
                     folder.resolve("segmenter"),
                     "a segmentation trainer's U-Nets and its report, which shows real images; delete it yourself");
         }
+    }
+
+    /** Deletes the marker last, so that an interrupted purge can be repeated. */
+    private void removeIfMarked(Path folder, String marker, String content) throws IOException {
+        if (!Files.exists(folder.resolve(marker))) {
+            keep(folder, "it has no " + marker + ", so it may be yours; delete it yourself if it holds patient data");
+            return;
+        }
+        for (Path entry : entries(folder, name -> !name.equals(marker))) {
+            FolderTree.remove(entry);
+        }
+        remove(folder, content);
     }
 
     /** Follows a symbolic link at the path itself, as the worker has done when it wrote there. */

@@ -99,6 +99,13 @@ class DryRunTest {
     }
 
     @Test
+    void reusesTheFolderOfADryRunThatWasInterruptedInItsTraining() throws IOException {
+        Files.createFile(Files.createDirectories(folder.resolve("leaves")).resolve(SitePurge.MARKER));
+
+        assertThat(run(Map.of("asyndgan.site.withhold-denoiser", true))).contains("nothing was sent");
+    }
+
+    @Test
     void refusesANonEmptyFolder() throws IOException {
         Path there = Files.createDirectories(folder.resolve("leaves"));
         Files.writeString(there.resolve("older.png"), "");

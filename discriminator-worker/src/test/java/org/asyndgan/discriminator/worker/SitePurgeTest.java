@@ -10,6 +10,8 @@ import java.util.List;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SitePurgeTest {
 
@@ -22,13 +24,32 @@ class SitePurgeTest {
     void removesAnEvaluationAndADryRunThatAreNamedAfterTheirRuns() throws IOException {
         List<Path> files = List.of(
                 write("first/site-mercy/network.safetensors"),
+                write("first/site-mercy/run.json"),
+                write("first/results/" + SitePurge.MARKER),
                 write("first/results/settings.json"),
+                write("second/" + SitePurge.MARKER),
                 write("second/site-mercy/network.safetensors"),
                 write("second/never-sent/reconstruction-1.png"));
 
         purge();
 
         assertThat(files).noneMatch(Files::exists);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "annotations, masks.json",
+        "letters, never-sent/a.txt",
+        "study/results, settings.json",
+        "data/site-mercy, images/1.png"
+    })
+    void keepsAndNamesAFolderThatOnlyLooksLikeItsOwn(String folder, String name) throws IOException {
+        Path file = write(folder + "/" + name);
+
+        purge();
+
+        assertThat(file).exists();
+        assertThat(lines).anyMatch(line -> line.startsWith("Kept " + state.resolve(folder) + ":"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.DatasetCopies;
 import org.asyndgan.cli.run.RealReferences;
 import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -97,6 +98,9 @@ public final class EvaluateCommand implements Runnable {
             Map<String, String> described = settings.describe();
             described.putAll(Map.of("synthetic", identity, "label-map", labels.rules.toString()));
             ResultFolder cache = new ResultFolder(out.resolve("results"));
+            if (Files.notExists(cache.path())) {
+                cache.writeText(SitePurge.MARKER, "");
+            }
             cache.createPrivate();
             cache.requireSettings(described);
 

@@ -15,6 +15,7 @@ import org.asyndgan.cli.report.TestSamples;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class EvaluateCommandTest {
                         "Dice on own patients")
                 .doesNotContain("Dice on other sites", "helps");
         assertThat(root.resolve("out/results/image-cache")).doesNotExist();
+        assertThat(root.resolve("out/results/" + SitePurge.MARKER)).exists();
         assertThat(Files.getPosixFilePermissions(root.resolve("out/report.html")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
