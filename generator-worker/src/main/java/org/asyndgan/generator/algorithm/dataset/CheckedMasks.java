@@ -1,6 +1,7 @@
 package org.asyndgan.generator.algorithm.dataset;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,6 +25,7 @@ import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.imaging.mask.MaskMeasures;
 import org.asyndgan.imaging.mask.MaskTally;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 
 /**
  * Samples one set of new masks, in which every mask is within the {@link MaskLimits} and which as a whole resembles its
@@ -48,18 +51,27 @@ final class CheckedMasks {
     private final Templates templates;
     private final MaskLimits limits;
     private final BiFunction<Integer, Long, CaseMask> model;
+    private final IntFunction<SiteId> siteOf;
     private final MaskTally real;
     private final MaskTally made;
     private final Map<String, Integer> faultCounts = new TreeMap<>();
     private final Map<String, String> faultExamples = new TreeMap<>();
+    private final Map<SiteId, Integer> attemptsBySite = new TreeMap<>();
+    private final Map<SiteId, Integer> failuresBySite = new TreeMap<>();
     private long attempts;
 
     /** The {@code model} returns a new mask for the index of a template and the number of an attempt. */
-    CheckedMasks(RunSettings run, Templates templates, MaskLimits limits, BiFunction<Integer, Long, CaseMask> model) {
+    CheckedMasks(
+            RunSettings run,
+            Templates templates,
+            MaskLimits limits,
+            BiFunction<Integer, Long, CaseMask> model,
+            IntFunction<SiteId> siteOf) {
         this.run = run;
         this.templates = templates;
         this.limits = limits;
         this.model = model;
+        this.siteOf = siteOf;
         this.real = new MaskTally(run.classes());
         this.made = new MaskTally(run.classes());
     }
@@ -86,7 +98,7 @@ final class CheckedMasks {
                     .orElseThrow(() -> refusal(
                             "Only " + masks.size() + " of " + attempts + " new masks resemble the real ones",
                             commonFaults(),
-                            advice));
+                            describeFailuresBySite() + advice));
             real.add(measure(templates.mask(template)));
             made.add(passed.measures());
             masks.add(store.apply(passed.mask()));
@@ -103,7 +115,9 @@ final class CheckedMasks {
             String rejected = faultCounts.isEmpty()
                     ? ""
                     : "Of " + attempts + " attempts, " + commonFaults().get(0) + ". ";
-            throw refusal("As a set, the new masks differ from the real ones", faults, rejected + advice);
+            String site =
+                    "The masks that follow the cases of site " + worstSite(chosen, masks, report) + " differ most. ";
+            throw refusal("As a set, the new masks differ from the real ones", faults, site + rejected + advice);
         }
         report.run();
         return new LazyList<>(masks.size(), i -> masks.get(i).get());
@@ -137,6 +151,8 @@ final class CheckedMasks {
         CaseMask mask = model.apply(template, attempts++);
         MaskMeasures measures = measure(mask);
         List<MaskLimits.Fault> faults = limits.faults(measures, measure(templates.mask(template)), run::className);
+        attemptsBySite.merge(siteOf.apply(template), 1, Integer::sum);
+        failuresBySite.merge(siteOf.apply(template), faults.isEmpty() ? 0 : 1, Integer::sum);
         for (MaskLimits.Fault fault : faults) {
             faultCounts.merge(fault.kind(), 1, Integer::sum);
             faultExamples.put(fault.kind(), fault.example().isEmpty() ? "" : " (such as " + fault.example() + ")");
@@ -166,6 +182,30 @@ final class CheckedMasks {
                 .toList();
     }
 
+    private String describeFailuresBySite() {
+        return attemptsBySite.keySet().stream()
+                .map(site -> site + " " + failuresBySite.get(site) + " of " + attemptsBySite.get(site))
+                .collect(Collectors.joining(", ", "Failed attempts, by the site whose case they followed: ", ". "));
+    }
+
+    /** Checks each site's part of the set alone, and returns the site with most faults, or else the largest distance. */
+    private SiteId worstSite(List<Integer> chosen, List<Supplier<CaseMask>> masks, Runnable report) {
+        Map<SiteId, Part> parts = new TreeMap<>();
+        for (int i = 0; i < chosen.size(); i++) {
+            report.run();
+            Part part = parts.computeIfAbsent(
+                    siteOf.apply(chosen.get(i)),
+                    site -> new Part(new MaskTally(run.classes()), new MaskTally(run.classes())));
+            part.real().add(measure(templates.mask(chosen.get(i))));
+            part.made().add(measure(masks.get(i).get()));
+        }
+        Comparator<Part> byFaults = Comparator.comparingInt(
+                part -> part.made().faults(part.real(), run::className).size());
+        Comparator<Part> order =
+                byFaults.thenComparingDouble(part -> part.made().distanceFrom(part.real()));
+        return Collections.max(parts.keySet(), Comparator.comparing(parts::get, order));
+    }
+
     private static CodedException refusal(String what, List<String> faults, String advice) {
         String reasons = faults.stream().limit(REPORTED_FAULTS).collect(Collectors.joining("; "));
         return new CodedException(ErrorCode.MASKS_UNLIKE_REAL, what + ": " + reasons + ". " + advice);
@@ -175,6 +215,8 @@ final class CheckedMasks {
     List<MaskComparison.Row> comparison(IntPredicate isPublished) {
         return made.comparedWith(real, isPublished);
     }
+
+    private record Part(MaskTally real, MaskTally made) {}
 
     private record Candidate(CaseMask mask, MaskMeasures measures) {}
 }

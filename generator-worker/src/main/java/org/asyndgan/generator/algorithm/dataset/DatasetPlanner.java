@@ -128,7 +128,7 @@ public final class DatasetPlanner {
         List<Integer> all = indices(real.all());
         requireEveryClass(layout, all);
         MaskLimits limits = MaskLimits.of(reporting(layout), run.image().body());
-        var checked = new CheckedMasks(run, layout.templates(), limits, model(layout)::sample);
+        var checked = new CheckedMasks(run, layout.templates(), limits, model(layout)::sample, real::siteOf);
         List<CaseMask> masks = checked.sample(layout.chosen(), all, library::keep, this::report, ADVICE);
         List<MaskComparison.Row> comparison =
                 checked.comparison(k -> PatientMinimum.isMetBy(real.patients().get(k)));

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -18,6 +19,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 
 /**
  * Chooses the masks and styles of cases that are generated after a run.
@@ -60,7 +62,8 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
                 candidates,
                 run.classLayout().firstLabelled() - 1);
         var model = new FramedMaskModel(file.masks(), run, seed.at("masks"));
-        List<CaseMask> masks = new CheckedMasks(run, templates, limits, model::sample)
+        IntFunction<SiteId> siteOf = example -> file.examples().get(example).style();
+        List<CaseMask> masks = new CheckedMasks(run, templates, limits, model::sample, siteOf)
                 .sample(chosen, candidates, mask -> () -> mask, progress, ADVICE);
         return new LazyList<>(count, i -> new Case(masks.get(i), styleOf(chosen.get(i))));
     }

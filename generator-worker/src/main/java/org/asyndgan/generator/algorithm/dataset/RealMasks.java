@@ -143,6 +143,18 @@ record RealMasks(
         return new LazyList<>(bySite.get(site).size(), i -> first + i);
     }
 
+    /** The site of the case with this index in {@link #all}. */
+    SiteId siteOf(int index) {
+        int end = 0;
+        for (SiteId site : bySite.keySet()) {
+            end += bySite.get(site).size();
+            if (index < end) {
+                return site;
+            }
+        }
+        throw new IndexOutOfBoundsException(index);
+    }
+
     /** Fails with ADG-310 if new masks, or one of their classes, would come from too few patients. */
     void requireEnoughPatients(RunSettings run) {
         if (!PatientMinimum.isMetBy(patients.get(0))) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,9 +14,11 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real cases have an organ of class 1 with one to four lesions of class 2, and a separate organ of class 3. */
@@ -79,6 +82,21 @@ class CheckedMasksTest {
     }
 
     @Test
+    void namesTheSiteWhoseMasksKeepFailing() {
+        assertThatThrownBy(() ->
+                        sample((template, number) -> template < 20 || number % 5 > 0 ? mask() : REAL.get(template)))
+                .hasMessageFindingMatch("mercy (\\d+) of \\1, north \\d+ of \\d+");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, mercy", "1, north"})
+    void namesTheSiteWhoseMasksDifferAsASet(int half, String site) {
+        assertThatThrownBy(() ->
+                        sample((template, number) -> template / 20 == half ? withLesions(4, 8) : REAL.get(template)))
+                .hasMessageContainingAll("As a set", "cases of site " + site + " differ most");
+    }
+
+    @Test
     void exchangesMasksUntilTheSetResemblesTheRealOne() {
         List<CaseMask> masks = sample((template, number) -> number < 40 ? withLesions(1, 6) : REAL.get(template));
 
@@ -136,7 +154,13 @@ class CheckedMasksTest {
 
     private static List<CaseMask> sample(List<CaseMask> real, BiFunction<Integer, Long, CaseMask> model) {
         List<Integer> all = ALL.subList(0, real.size());
-        return new CheckedMasks(RUN, new Templates(real), MaskLimits.of(real, false), model)
+        Map<SiteId, List<CaseMask>> bySite = new TreeMap<>(Map.of(
+                new SiteId("mercy"),
+                real.subList(0, real.size() / 2),
+                new SiteId("north"),
+                real.subList(real.size() / 2, real.size())));
+        var sites = new RealMasks(bySite, List.of(), false, false, List.of(), List.of());
+        return new CheckedMasks(RUN, new Templates(real), MaskLimits.of(real, false), model, sites::siteOf)
                 .sample(all, all, mask -> () -> mask, MaskProgress.NONE, "Advice.");
     }
 
