@@ -298,6 +298,7 @@ final class DryRun {
                         "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
                 },
                 privacy(manifest),
+                "TEXT THAT IS BURNED INTO THE IMAGES, such as names, must be removed first. The networks can learn it and repeat it, and no check finds it.",
                 "What stays at the site: its images, its networks, file names, patient ids, and which mask belongs to which image.");
     }
 

@@ -43,7 +43,7 @@ final class PreparedRun {
     /** Returns a check that has seen no batch. The index is built at the first call, so never for an unapproved run. */
     Optional<CopyCheck> newCopyCheck() {
         if (copyCheck.isEmpty()) {
-            copyCheck = CopyCheck.of(mode, images.run(), masks, images.patients());
+            copyCheck = CopyCheck.of(mode, images.run(), masks);
         }
         return copyCheck.map(CopyCheck::restarted);
     }

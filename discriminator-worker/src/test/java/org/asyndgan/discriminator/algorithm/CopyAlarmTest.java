@@ -183,7 +183,7 @@ class CopyAlarmTest {
         SiteLoop loop = new SiteLoop(
                 discriminator,
                 new SiteDenoiser(),
-                CopyCheck.of(mode, RUN, site.masks(), List.of()),
+                CopyCheck.of(mode, RUN, site.masks()),
                 "session",
                 false,
                 log.siteEnd(TinySite.MERCY, () -> 1),

@@ -222,7 +222,7 @@ class DraftAnswersTest {
         var loop = new SiteLoop(
                 site.discriminator(),
                 site.denoiser(),
-                CopyCheck.of(mode, run, masks, List.of()),
+                CopyCheck.of(mode, run, masks),
                 "session",
                 false,
                 log.siteEnd(MERCY, () -> 1),

@@ -55,7 +55,11 @@ class DryRunTest {
     @Test
     void trainsTheDenoiserAndShowsItsClosestReconstructions() throws IOException {
         assertThat(run(Map.of()))
-                .contains("train a DENOISER for at most 3 steps", "at most 3396 draft batches", "--withhold-denoiser")
+                .contains(
+                        "BURNED INTO",
+                        "train a DENOISER for at most 3 steps",
+                        "at most 3396 draft batches",
+                        "--withhold-denoiser")
                 .contains("The site uses its denoiser", "held-out ones", "REAL IMAGES");
         assertThat(files("leaves/never-sent")).hasSize(4);
         assertThat(Files.getPosixFilePermissions(folder.resolve("leaves")))
@@ -175,7 +179,7 @@ class DryRunTest {
     private static String writeStripes(Path site) throws IOException {
         for (int i = 0; i < 5; i++) {
             var picture = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_GRAY);
-            for (int p = i; p < 64 * 64; p += 8) {
+            for (int p = i; p < 64 * 64; p += 8 + i) {
                 picture.getRaster().setSample(p % 64, p / 64, 0, 255);
             }
             for (String kind : List.of("images", "labels")) {

@@ -90,7 +90,7 @@ class HostileLogSimulation {
             .toList();
     private final SharedMasks masks = SharedMasks.of(RUN, SiteDataset.of("mercy", RUN.dataset(), real), new byte[16]);
     private final CopyCheck copyCheck =
-            CopyCheck.of(CopyCheck.Mode.PAUSE, RUN, masks, List.of()).orElseThrow();
+            CopyCheck.of(CopyCheck.Mode.PAUSE, RUN, masks).orElseThrow();
     private final Network network = RUN.discriminatorNetwork().open(1);
     private final float[] initialWeights = network.parameters().values().clone();
     private final Map<String, Integer> outcomes = new TreeMap<>();

@@ -5,12 +5,14 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.generator.algorithm.mask.Anatomy;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Structures;
@@ -91,9 +93,10 @@ public final class InspectCommand implements Callable<Integer> {
         Inspection inspection = Inspection.of(folder, summary);
         inspection.lines().forEach(out::println);
         RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);
-        if (!inspection.seriousWarnings().isEmpty()) {
-            out.println("train and experiment reject this data unless you pass "
-                    + Warning.flagToAccept(inspection.seriousWarnings()) + ".");
+        List<Warning> serious = new ArrayList<>(inspection.seriousWarnings());
+        serious.addAll(RunPlanner.rareClasses(run, summary.profile()));
+        if (!serious.isEmpty()) {
+            out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }
         List<CaseMask> masks = profile == null ? writeSheet(folder, run) : ContactSheet.masks(folder, run);
         if (PatientMinimum.isMetBy(masks.size())) {

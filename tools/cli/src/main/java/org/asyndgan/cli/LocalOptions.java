@@ -21,6 +21,7 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.LivePage;
 import org.asyndgan.cli.run.LocalRun;
 import org.asyndgan.imaging.dataset.Structures;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.localstack.LocalStack;
@@ -137,6 +138,9 @@ final class LocalOptions {
                 data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
             }
             int denoisers = local.withholdsDenoisers() ? 0 : RunPlanner.denoisers(run, profile);
+            if (denoisers > 0) {
+                Warning.requireAccepted(RunPlanner.rareClasses(run, profile), warnings.accepted());
+            }
             RunMemory memory = RunMemory.of(run, data.sites().size(), denoisers);
             if (!isDemo || denoisers == 0) {
                 screen.note(RunPlanner.describeStages(run, denoisers));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.AtomicFile;
@@ -74,6 +75,7 @@ public final class PlanCommand implements Callable<Integer> {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");
         }
+        found.addAll(RunPlanner.rareClasses(run, data));
         Warning.requireAccepted(found, warnings.accepted());
         String json = run.toJson();
         // Fails here if the profiles' names make the file too long for the workers.
@@ -97,7 +99,8 @@ public final class PlanCommand implements Callable<Integer> {
         ProfileTable.lines(data).forEach(out::println);
         warnings.forEach(out::println);
         RunSettings run = flags.planner().plan(data, /* isPrivate= */ false);
-        List<Warning> lost = ProfileChecks.lostClasses(data, run.dataset());
+        List<Warning> lost = new ArrayList<>(ProfileChecks.lostClasses(data, run.dataset()));
+        lost.addAll(RunPlanner.rareClasses(run, data));
         lost.forEach(out::println);
         if (warnings.isEmpty() && lost.isEmpty()) {
             out.println("No problems found.");

@@ -298,8 +298,7 @@ class PartialLabelsTest {
         SharedMasks masks = site(1).masks();
         var use = new MaskUse(masks.ids().get(0), 0);
         TrainingSample real = masks.sample(use);
-        CopyCheck check =
-                CopyCheck.of(CopyCheck.Mode.PAUSE, run, masks, List.of()).orElseThrow();
+        CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, masks).orElseThrow();
         var random = new SplittableRandom(1);
 
         for (boolean isCopy : List.of(false, true)) {

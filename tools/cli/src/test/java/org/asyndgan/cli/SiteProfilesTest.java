@@ -102,6 +102,21 @@ class SiteProfilesTest {
     }
 
     @Test
+    void planStopsAtAClassThatNoSiteCanTeach() throws IOException {
+        new Site().write("a", "b");
+        for (String site : List.of("a", "b")) {
+            assertThat(inspect()).doesNotContain("rare-class");
+            labelled("0120").writeCase(site, 0);
+            labelled("0120").writeCase(site, 1);
+        }
+
+        assertThat(inspect()).contains("[rare-class]", "--label-map 3=0", "--withhold-denoiser");
+        assertThat(refusal(plan("a", "b"))).contains("ADG-220", "--accept rare-class");
+        assertThat(inspect("--label-map=3=0")).doesNotContain("rare-class");
+        succeed(plan("a", "b", "--accept=rare-class"));
+    }
+
+    @Test
     void planStopsAtAnAbsentClassUntilTheSiteDeclaresIt() throws IOException {
         new Site().write("a");
         labelled("0103").write("b");

@@ -7,7 +7,7 @@ import java.util.Arrays;
  *
  * <p>Every value is capped, so duplicates under different patient ids can make the check less sensitive, but not blind.
  *
- * @param copyThreshold the correlation from which one whole image is a copy, in [0.8, 0.9]
+ * @param copyThreshold the correlation from which one whole image is a copy, in [0.65, 0.9]
  * @param resemblanceThreshold the correlation that one in ten images reaches, limited to [0.5, 0.8]
  * @param matchRate p, an upper bound of the fraction of images that reach {@link #MATCH}, in (0, 0.25]
  */
@@ -16,10 +16,13 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /** The correlation from which two images match. */
     static final double MATCH = 0.8;
 
-    private static final double MAX_COPY_THRESHOLD = 0.9;
+    private static final double MIN_COPY_THRESHOLD = 0.65;
 
     /** A run has many more images than the calibration, so its closest one comes closer. */
     private static final double MARGIN = 0.1;
+
+    /** Few patients say little about strangers, so this further margin is divided by their number. */
+    private static final double SMALL_SITE_MARGIN = 0.7;
 
     private static final double MIN_RESEMBLANCE = 0.5;
     private static final double MAX_MATCH_RATE = 0.25;
@@ -28,12 +31,13 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     private static final double Z = 2.326;
 
     /** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */
-    static Calibration of(double... nearest) {
+    static Calibration of(int patients, double... nearest) {
+        double margin = MARGIN + SMALL_SITE_MARGIN / patients;
         double[] sorted = Arrays.stream(nearest).sorted().toArray();
         int last = sorted.length - 1;
         long matches = Arrays.stream(sorted).filter(value -> value >= MATCH).count();
         return new Calibration(
-                Math.min(MAX_COPY_THRESHOLD, Math.max(MATCH, sorted[last] + MARGIN)),
+                Math.min(CopyFinder.MAX_THRESHOLD, Math.max(MIN_COPY_THRESHOLD, sorted[last] + margin)),
                 Math.min(MATCH, Math.max(MIN_RESEMBLANCE, sorted[last * 9 / 10])),
                 Math.min(MAX_MATCH_RATE, wilsonUpperBound((double) matches, sorted.length)));
     }
@@ -41,6 +45,14 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     private static double wilsonUpperBound(double successes, int trials) {
         double spread = Z * Math.sqrt(successes * (trials - successes) / trials + Z * Z / 4);
         return (successes + Z * Z / 2 + spread) / (trials + Z * Z);
+    }
+
+    /**
+     * The correlation from which one whole image pauses a run. Images for a patient's own mask come closer than strangers
+     * do, and a denoiser that has stayed below the {@link #copyThreshold} in its check then gives thousands of answers.
+     */
+    double pauseThreshold() {
+        return Math.max(MATCH, copyThreshold);
     }
 
     /** The log-likelihood ratio of one patch, for a generator that matches at the rate √p against one that matches at p. */

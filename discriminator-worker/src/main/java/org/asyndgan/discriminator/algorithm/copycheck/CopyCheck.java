@@ -40,12 +40,15 @@ public final class CopyCheck {
 
     private static final double MAX_EVIDENCE = 20;
 
+    /** Above this σ, a denoiser's answer is the mean of many images that the noise could hide. */
+    private static final double STRONG_NOISE = 0.25;
+
     /** Number of recent similar images for one mask that raises an alarm. Uniform mask use averages at most 2. */
     private static final int CONVERGING_IMAGES = 16;
 
     private final RunSettings run;
     private final SharedMasks masks;
-    private final List<String> patients;
+
     private final CopyFinder ofPatches;
 
     /** Built at the first draft batch, and shared with restarted checks. */
@@ -62,15 +65,10 @@ public final class CopyCheck {
     private double closest;
     private double threshold = Calibration.MATCH;
 
-    private CopyCheck(
-            RunSettings run,
-            SharedMasks masks,
-            List<String> patients,
-            CopyFinder ofPatches,
-            AtomicReference<CopyFinder> ofDrafts) {
+    private CopyCheck(RunSettings run, SharedMasks masks, CopyFinder ofPatches, AtomicReference<CopyFinder> ofDrafts) {
         this.run = run;
         this.masks = masks;
-        this.patients = patients;
+
         this.ofPatches = ofPatches;
         this.ofDrafts = ofDrafts;
     }
@@ -78,20 +76,19 @@ public final class CopyCheck {
     /**
      * Indexes the real images and calibrates the check on them, in time and memory linear in the number of masks.
      *
-     * @param patients the patient of each training image, in data set order; empty if the patients are unknown
      * @return empty if the mode is {@link Mode#OFF}
      */
-    public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
+    public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks) {
         if (mode == Mode.OFF) {
             return Optional.empty();
         }
-        var ofPatches = new CopyFinder(run, masks, patients, ComparedSize.ofPatches(run), masks::wholeSample);
-        return Optional.of(new CopyCheck(run, masks, patients, ofPatches, new AtomicReference<>()));
+        var ofPatches = new CopyFinder(run, masks, ComparedSize.ofPatches(run), masks::wholeSample);
+        return Optional.of(new CopyCheck(run, masks, ofPatches, new AtomicReference<>()));
     }
 
     /** Returns a check that shares this one's index and calibration, but has seen no batch. */
     public CopyCheck restarted() {
-        return new CopyCheck(run, masks, patients, ofPatches, ofDrafts);
+        return new CopyCheck(run, masks, ofPatches, ofDrafts);
     }
 
     /**
@@ -114,14 +111,17 @@ public final class CopyCheck {
     /** The costly half of a {@link #check}. Its result does not depend on earlier batches. */
     public ComparedBatch compare(SyntheticBatch batch) {
         if (batch.isDraft() && ofDrafts.get() == null) {
-            ofDrafts.set(new CopyFinder(run, masks, patients, ComparedSize.whole(run.draftSize()), masks::draftSample));
+            ofDrafts.set(CopyFinder.forDrafts(run, masks));
         }
         CopyFinder finder = batch.isDraft() ? ofDrafts.get() : ofPatches;
         List<TrainingSample> samples =
                 batch.isDraft() ? masks.draftSamplesOf(batch.masks(), batch.images()) : masks.samplesOf(batch);
         List<List<Finding>> rows = new ArrayList<>();
         for (int row = 0; row < batch.size(); row++) {
-            rows.add(finder.compare(samples.get(row), batch.masks().get(row)));
+            List<Finding> findings =
+                    finder.compare(samples.get(row), batch.masks().get(row));
+            boolean isAverage = batch.isDraft() && batch.noise().get(row).sigma() > STRONG_NOISE;
+            rows.add(isAverage ? findings.stream().map(Finding::asAverage).toList() : findings);
         }
         return new ComparedBatch(batch.isDraft(), rows);
     }
@@ -135,7 +135,8 @@ public final class CopyCheck {
                     closest = finding.closest().correlation();
                     threshold = finding.threshold();
                 }
-                Optional<Alarm> copy = finding.isWhole() ? finding.wholeCopy() : testMatchRate(finding);
+                Optional<Alarm> copy =
+                        finding.countsAsWhole() ? finding.copyFrom(finding.threshold()) : testMatchRate(finding);
                 copy.or(() -> batch.isDraft ? Optional.empty() : testConvergence(finding))
                         .ifPresent(raised::add);
             }
@@ -269,6 +270,12 @@ public final class CopyCheck {
         private ComparedBatch(boolean isDraft, List<List<Finding>> rows) {
             this.isDraft = isDraft;
             this.rows = rows;
+        }
+
+        /** Whether a whole image is a copy by the stricter rule for finished data sets and for a denoiser's own check. */
+        public boolean hasWholeCopy() {
+            return rows.stream().flatMap(List::stream).anyMatch(finding -> finding.wholeCopy()
+                    .isPresent());
         }
     }
 }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Alarm;
@@ -24,7 +26,14 @@ import org.asyndgan.protocol.RunSettings;
 /** A site's real images at one size, with what unrelated patients reach at that size. Immutable. */
 public final class CopyFinder {
 
+    /** The correlation from which a whole image is a copy, whatever any calibration finds. */
+    public static final double MAX_THRESHOLD = 0.9;
+
     private static final int MAX_CALIBRATION_IMAGES = 256;
+
+    /** The correlation from which two real images probably show one person. */
+    private static final double SAME_PATIENT = 0.7;
+
     private static final MaskUse NO_MASK = new MaskUse("", 0);
     private static final Resize GRID = new Resize(GreyGrid.SIDE, GreyGrid.SIDE);
 
@@ -33,27 +42,57 @@ public final class CopyFinder {
     private final Map<Integer, Calibration> calibrations = new TreeMap<>();
 
     /** Takes the arguments of an {@link ImageIndex}. */
-    CopyFinder(
-            RunSettings run,
-            SharedMasks masks,
-            List<String> patients,
-            ComparedSize frame,
-            Function<String, TrainingSample> wholeSamples) {
+    CopyFinder(RunSettings run, SharedMasks masks, ComparedSize frame, Function<String, TrainingSample> wholeSamples) {
+
         this.frame = frame;
-        this.index = new ImageIndex(run, masks, patients, frame, wholeSamples);
+        this.index = new ImageIndex(run, masks, frame, wholeSamples);
         List<MaskUse> uses = calibrationImages(masks);
         for (int channel : index.channels()) {
             double[] nearest = uses.stream()
-                    .mapToDouble(use -> nearestOtherPatient(use, channel))
+                    .mapToDouble(use -> nearest(use, channel, Set.of(index.patientOf(use.mask()))))
                     .toArray();
-            calibrations.put(channel, Calibration.of(nearest));
+            calibrations.put(channel, Calibration.of(masks.imagesByPatient().size(), nearest));
         }
     }
 
     /** Returns a finder for {@link #findCopy}, which searches all of a site's training images. */
     public static CopyFinder forDataset(RunSettings run, SharedMasks masks) {
-        return new CopyFinder(
-                run, masks, masks.patients(), ComparedSize.whole(GreyGrid.SIDE), id -> onGrid(masks.clearedSample(id)));
+        return new CopyFinder(run, masks, ComparedSize.whole(GreyGrid.SIDE), id -> onGrid(masks.clearedSample(id)));
+    }
+
+    /** Returns a finder for whole images at the draft's size. */
+    public static CopyFinder forDrafts(RunSettings run, SharedMasks masks) {
+        return new CopyFinder(run, masks, ComparedSize.whole(run.draftSize()), masks::draftSample);
+    }
+
+    /** Like {@link #forDrafts}, but with central crops, because random ones would hide that two real images are alike. */
+    public static CopyFinder forCentres(RunSettings run, SharedMasks masks) {
+        return new CopyFinder(run, masks, ComparedSize.whole(run.draftSize()), masks::centredDraftSample);
+    }
+
+    /** Whether an image that was generated for one of the site's masks copies a real one. For a finder {@link #forDrafts}. */
+    public boolean isCopy(TrainingSample draft, String mask) {
+        return compare(draft, new MaskUse(mask, 0)).stream()
+                .anyMatch(finding -> finding.wholeCopy().isPresent());
+    }
+
+    /** The highest correlation of such an image with any real one, in [0, 1]. */
+    public double closest(TrainingSample draft, String mask) {
+        return compare(draft, new MaskUse(mask, 0)).stream()
+                .mapToDouble(finding -> finding.closest().correlation())
+                .max()
+                .orElse(0);
+    }
+
+    /** The fraction of these masks' whole real images that resemble an image of a patient who has none of the masks. */
+    public double shareResemblingOthers(List<String> masks) {
+        Set<String> own = masks.stream().map(index::patientOf).collect(Collectors.toSet());
+        List<String> sampled = EvenlySpaced.of(masks, MAX_CALIBRATION_IMAGES);
+        long resembling = sampled.stream()
+                .filter(mask -> index.channels().stream()
+                        .anyMatch(channel -> nearest(new MaskUse(mask, 0), channel, own) >= SAME_PATIENT))
+                .count();
+        return (double) resembling / sampled.size();
     }
 
     /** Returns the real image that a whole sample of the run's finished data set copies, if any. */
@@ -82,9 +121,9 @@ public final class CopyFinder {
         return uses;
     }
 
-    private double nearestOtherPatient(MaskUse use, int channel) {
+    private double nearest(MaskUse use, int channel, Set<String> withoutPatients) {
         TrainingSample real = index.real(use.mask(), frame.place(use, Dihedral.IDENTITY));
-        return index.matches(real, use, channel, Set.of(index.patientOf(use.mask()))).stream()
+        return index.matches(real, use, channel, withoutPatients).stream()
                 .mapToDouble(Match::correlation)
                 .max()
                 .orElse(0);
@@ -96,7 +135,8 @@ public final class CopyFinder {
         for (int channel : index.channels()) {
             List<Match> matches = index.matches(synthetic, use, channel, Set.of());
             if (!matches.isEmpty()) {
-                findings.add(new Finding(this, synthetic.image(), use.mask(), channel, matches));
+                findings.add(
+                        new Finding(this, synthetic.image(), use.mask(), channel, matches, /* isAverage= */ false));
             }
         }
         return findings;
@@ -107,8 +147,17 @@ public final class CopyFinder {
         return index.skipsMostImages();
     }
 
-    /** The real images that are closest to one channel of a synthetic image. */
-    record Finding(CopyFinder finder, FloatTensor image, String mask, int channel, List<Match> matches) {
+    /**
+     * The real images that are closest to one channel of a synthetic image.
+     *
+     * @param isAverage whether the image is a mean of many, which comes closer to every patient than a single image does
+     */
+    record Finding(
+            CopyFinder finder, FloatTensor image, String mask, int channel, List<Match> matches, boolean isAverage) {
+
+        Finding asAverage() {
+            return new Finding(finder, image, mask, channel, matches, /* isAverage= */ true);
+        }
 
         Calibration calibration() {
             return finder.calibrations.get(channel);
@@ -124,18 +173,25 @@ public final class CopyFinder {
         }
 
         /** A patch of more than half an image counts as whole, or the centre could avoid that rule by a few pixels. */
-        boolean isWhole() {
+        boolean countsAsWhole() {
             return finder.frame.patches() < 2;
         }
 
-        /** The correlation from which the image counts: as a copy if it is whole, and otherwise as a match. */
+        /** The correlation from which the image counts during a run: as a copy if it is whole, and otherwise as a match. */
         double threshold() {
-            return isWhole() ? calibration().copyThreshold() : Calibration.MATCH;
+            if (isAverage) {
+                return MAX_THRESHOLD;
+            }
+            return countsAsWhole() ? calibration().pauseThreshold() : Calibration.MATCH;
         }
 
         Optional<Alarm> wholeCopy() {
-            return closest().correlation() >= threshold()
-                    ? Optional.of(alarm(Kind.COPY, closest(), threshold()))
+            return copyFrom(calibration().copyThreshold());
+        }
+
+        Optional<Alarm> copyFrom(double threshold) {
+            return closest().correlation() >= threshold
+                    ? Optional.of(alarm(Kind.COPY, closest(), threshold))
                     : Optional.empty();
         }
 

@@ -4,6 +4,7 @@ import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.SIDE;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -36,7 +37,7 @@ final class ImageDetail {
 
     private static final int MAX_REGIONS = STRONG_EDGE + 1;
 
-    /** Detail whose root mean square is below this value (a tenth of a grey level) is treated as rounding noise. */
+    /** Detail whose root mean square is below this value (a tenth of a grey level) is rounding noise. Faint images have a lower limit. */
     private static final double MIN_DETAIL = 0.1 / 127.5;
 
     /** Width of the margin that is ignored, because a shifted copy does not contain those pixels. */
@@ -46,6 +47,7 @@ final class ImageDetail {
     private static final double EDGE_ENERGY = 2.5;
 
     private final short[] regions;
+    private final double minEnergy;
 
     /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
     private final float[] edges;
@@ -71,6 +73,9 @@ final class ImageDetail {
         Arrays.setAll(onGrid, p -> classes[centre(p / SIDE, size) * size + centre(p % SIDE, size)]);
         regions = regions(onGrid, SIDE);
         float[] pixels = GreyGrid.resampled(real.image(), firstChannel, channels, SIDE);
+        DoubleSummaryStatistics range =
+                IntStream.range(0, pixels.length).mapToDouble(p -> pixels[p]).summaryStatistics();
+        minEnergy = Math.pow(MIN_DETAIL * Math.min(1, range.getMax() - range.getMin()), 2);
         edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
         List<float[]> fromMask = new ArrayList<>();
         if (size != SIDE) {
@@ -85,7 +90,7 @@ final class ImageDetail {
         fitResponses(fromMask);
         float[] unweighted = beyondMask(pixels);
         double meanSquare = dot(unweighted, unweighted) / unweighted.length;
-        if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
+        if (meanSquare > minEnergy) {
             float[] energy = energy(unweighted);
             for (int y = BORDER; y < SIDE - BORDER; y++) {
                 for (int p = y * SIDE + BORDER; p < (y + 1) * SIDE - BORDER; p++) {
@@ -108,7 +113,7 @@ final class ImageDetail {
     private void markStrongEdges(float[] energy) {
         double meanWhereNotFlat = IntStream.range(0, energy.length)
                 .mapToDouble(p -> energy[p])
-                .filter(value -> value > MIN_DETAIL * MIN_DETAIL)
+                .filter(value -> value > minEnergy)
                 .average()
                 .orElse(0);
         float[] isStrong = new float[energy.length];

@@ -39,7 +39,6 @@ final class ImageIndex {
     /** Views with less content, 4 % of the grid, are left out: their few pixels correlate by chance. */
     private static final int MIN_CONTENT = GreyGrid.SIDE * GreyGrid.SIDE / 25;
 
-    private static final int UNNAMED_GROUPS = 8;
     private static final int CANDIDATES = 3;
 
     /** Another view is a candidate only if its similarity exceeds this fraction of that of the image's own view. */
@@ -65,15 +64,10 @@ final class ImageIndex {
     /**
      * Reads every real image once.
      *
-     * @param patients the patient of each training image, in data set order; empty if the patients are unknown
      * @param wholeSamples returns the real sample of a mask id, at the frame's size
      */
-    ImageIndex(
-            RunSettings run,
-            SharedMasks masks,
-            List<String> patients,
-            ComparedSize frame,
-            Function<String, TrainingSample> wholeSamples) {
+    ImageIndex(RunSettings run, SharedMasks masks, ComparedSize frame, Function<String, TrainingSample> wholeSamples) {
+
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.run = run;
@@ -81,13 +75,10 @@ final class ImageIndex {
         this.frame = frame;
         this.wholeSamples = wholeSamples;
         List<List<String>> ids = masks.idsOfCases();
-        for (int image = 0; image < ids.size(); image++) {
-            // Neighbouring files are often slices of one patient, so without patient ids group them in file order.
-            String patient = patients.isEmpty()
-                    ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
-                    : patients.get(image);
-            for (String id : ids.get(image)) {
-                add(id, image, patient);
+        for (List<Integer> images : masks.imagesByPatient()) {
+            String patient = images.get(0).toString();
+            for (int image : images) {
+                ids.get(image).forEach(id -> add(id, image, patient));
             }
         }
     }

@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
@@ -36,19 +37,24 @@ final class DenoiserData {
 
     private final RunSettings run;
     private final SharedMasks masks;
+    private final RareClasses rare;
 
     /** Each mask id once, and once more if the mask has a label. */
     private final List<String> lots = new ArrayList<>();
 
     private final float[] classWeights;
     private final ClassMeans means;
+    private final double contrast;
 
-    DenoiserData(RunSettings run, SharedMasks masks, List<String> ids) {
+    DenoiserData(RunSettings run, SharedMasks masks, PatientSplit split) {
         this.run = run;
         this.masks = masks;
+        this.rare = split.rare();
         var totals = new Totals(run.classes(), run.channels());
-        for (String id : ids) {
-            TrainingSample sample = masks.draftSample(id);
+        var deviations = new DoubleSummaryStatistics();
+        for (String id : split.training()) {
+            TrainingSample sample = sample(id);
+            deviations.accept(deviation(sample));
             totals.add(sample);
             lots.add(id);
             if (hasLabel(run, sample.labels())) {
@@ -57,6 +63,24 @@ final class DenoiserData {
         }
         this.classWeights = Diffusion.classWeights(totals.pixels);
         this.means = totals.means(run.image().body(), masks);
+        this.contrast = deviations.getAverage();
+    }
+
+    /** Returns the real sample of any of the site's masks, without the rare classes. */
+    TrainingSample sample(String id) {
+        return rare.hidden(masks.draftSample(id));
+    }
+
+    /** The root mean square of what the class means leave unexplained, which is all that can be memorised. */
+    private static double deviation(TrainingSample sample) {
+        int knownValues = sample.image().dim(0)
+                * (sample.labels().size() - sample.unlabelled().unknownPixels());
+        return ReconstructionAttack.detail(sample).norm() / Math.sqrt(Math.max(1, knownValues));
+    }
+
+    /** The mean standard deviation of the training images around their class means, for intensities in [−1, 1]. */
+    double contrast() {
+        return contrast;
     }
 
     /** Whether a mask shows more than background and body. */
@@ -73,7 +97,7 @@ final class DenoiserData {
     List<TrainingSample> batch(SplittableRandom random, boolean isAugmented) {
         List<TrainingSample> batch = new ArrayList<>();
         while (batch.size() < BATCH_SIZE) {
-            TrainingSample sample = masks.draftSample(lots.get(random.nextInt(lots.size())));
+            TrainingSample sample = sample(lots.get(random.nextInt(lots.size())));
             batch.add(isAugmented ? augmented(sample, random) : sample);
         }
         return batch;
@@ -146,7 +170,7 @@ final class DenoiserData {
                             == 0;
         }
 
-        /** A class that the site has never seen starts from grey, and a channel that it lacks is black. */
+        /** A class that is not learnt starts from grey, and a channel that it lacks is black. */
         ClassMeans means(boolean hasBodyClass, SharedMasks masks) {
             boolean isBlack = hasBodyClass && pixels[BodyMask.BODY] > 0 && outside > 0 && black >= MIN_BLACK * outside;
             FloatTensor values = FloatTensor.generate(

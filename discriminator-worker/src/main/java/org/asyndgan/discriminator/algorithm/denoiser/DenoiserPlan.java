@@ -51,8 +51,9 @@ public record DenoiserPlan(
         return exclusion;
     }
 
+    /** Reads all images at the draft's size. */
     public PatientSplit split() {
-        return PatientSplit.of(masks, siteRandom);
+        return PatientSplit.of(this);
     }
 
     public Denoiser architecture() {
@@ -76,14 +77,14 @@ public record DenoiserPlan(
 
     /** Opens a network with trained weights. The caller closes it. */
     public SliceDenoiser open(TrainedDenoiser trained) {
-        SliceDenoiser denoiser = open(trained.means());
+        SliceDenoiser denoiser = open(trained.means(), trained.rare());
         denoiser.network().parameters().assign(trained.weights().toArray());
         return denoiser;
     }
 
     /** Opens a network with the initial weights. */
-    SliceDenoiser open(ClassMeans means) {
-        return new SliceDenoiser(new DenoisingNetwork(architecture(), seed("weights", 0)), means, masks);
+    SliceDenoiser open(ClassMeans means, RareClasses rare) {
+        return new SliceDenoiser(new DenoisingNetwork(architecture(), seed("weights", 0)), means, rare, masks);
     }
 
     long seed(String purpose, long step) {

@@ -84,7 +84,9 @@ public final class DenoiserTraining implements AutoCloseable {
     /** Takes one optimiser step or, after the last, attacks one checkpoint, which costs about as much as 50 steps. */
     public void advance() {
         GuardedTrainer open = trainer.orElseThrow();
-        if (!open.isStopped()) {
+        if (open.steps() == 0 && open.holdOutResemblesTraining()) {
+            verdict = Optional.of(DenoiserVerdict.SIMILAR_HOLD_OUT);
+        } else if (!open.isStopped()) {
             loss = open.train();
         } else if (open.hasCheckpoint()) {
             open.check().ifPresent(this::saveAndFinish);
@@ -104,6 +106,7 @@ public final class DenoiserTraining implements AutoCloseable {
                 trained.steps(),
                 trained.keptStep(),
                 trained.means().isBackgroundConstant(),
+                trained.rare(),
                 trained.check(),
                 closest.stream().map(Reconstruction::mask).toList());
         FloatTensor images =
@@ -126,7 +129,8 @@ public final class DenoiserTraining implements AutoCloseable {
                 snapshot.tensor(RECONSTRUCTIONS), saved.closest().size(), channels, side, side);
         List<Reconstruction> closest = new ArrayList<>();
         for (String mask : saved.closest()) {
-            closest.add(new Reconstruction(mask, plan.masks().draftSample(mask), images.row(closest.size())));
+            closest.add(new Reconstruction(
+                    mask, saved.rare().hiddenInMask(plan.masks().draftSample(mask)), images.row(closest.size())));
         }
         float[] weights = snapshot.tensor(Snapshot.WEIGHTS);
         FloatTensor means = FloatTensor.adopt(snapshot.tensor(MEANS), plan.run().classes(), channels);
@@ -135,6 +139,7 @@ public final class DenoiserTraining implements AutoCloseable {
                 saved.keptStep(),
                 FloatTensor.adopt(weights, weights.length),
                 new ClassMeans(means, saved.isBackgroundConstant()),
+                saved.rare(),
                 saved.check(),
                 closest);
     }
@@ -187,8 +192,16 @@ public final class DenoiserTraining implements AutoCloseable {
         return verdict().description()
                 + result.map(trained -> " It was trained for " + trained.steps() + " of at most " + maxSteps()
                                 + " steps, and has the weights of step " + trained.keptStep() + ". "
-                                + trained.check().description())
+                                + trained.check().description() + describe(trained.rare()))
                         .orElse("");
+    }
+
+    private String describe(RareClasses rare) {
+        List<Integer> values = rare.labelValues(plan.run());
+        return values.isEmpty()
+                ? ""
+                : " It has not learnt the label values " + values + ", which fewer than "
+                        + plan.guard().minPatients() + " patients have at the draft's size.";
     }
 
     /** Rejects a result unless its {@link TrainedDenoiser#fingerprint} is one that the site may answer from. */
@@ -220,5 +233,10 @@ public final class DenoiserTraining implements AutoCloseable {
 
     /** A {@link TrainedDenoiser} apart from its tensors. */
     record Result(
-            long steps, long keptStep, boolean isBackgroundConstant, MemorisationCheck check, List<String> closest) {}
+            long steps,
+            long keptStep,
+            boolean isBackgroundConstant,
+            RareClasses rare,
+            MemorisationCheck check,
+            List<String> closest) {}
 }

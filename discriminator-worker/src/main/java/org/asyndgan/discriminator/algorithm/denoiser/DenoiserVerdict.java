@@ -8,6 +8,9 @@ public enum DenoiserVerdict {
     NOT_SAVED("its weights cannot be saved"),
     NOT_RESTORED("the site has already answered in this run, without it or from weights that are lost"),
     TOO_FEW_PATIENTS("the site has too few patients to hold some out"),
+    SIMILAR_HOLD_OUT(
+            "its held-out images resemble its training images, so that it could not detect memorisation."
+                    + " Give each person one id in the patient column of manifest.csv, and crop away any text or border that the images share"),
     DECLINED("the site declines it"),
     DIFFERENTIAL_PRIVACY("differential privacy would not cover it"),
     NO_DRAFT("the run has no draft");

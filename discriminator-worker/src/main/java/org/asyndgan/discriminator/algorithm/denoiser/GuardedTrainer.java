@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck.Scores;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Score;
@@ -38,13 +39,23 @@ final class GuardedTrainer implements AutoCloseable {
 
     private static final int PROBE_BATCHES = 6;
     private static final int PROBE_BATCH_SIZE = 8;
+
+    /** The probe's noise levels from {@link #FULL_CONTRAST} on. Fainter images, which the centre can ask for, get less. */
     private static final List<Float> PROBE_SIGMAS = List.of(0.5f, 1f, 2f);
+
+    private static final double FULL_CONTRAST = 0.25;
+    private static final double MIN_NOISE_SCALE = 0.04;
+
+    /** The largest fraction of the held-out images that may resemble another patient's image. */
+    private static final double MAX_RESEMBLING = 0.2;
+
     private static final int KEPT_RECONSTRUCTIONS = 4;
 
     private final DenoiserPlan plan;
     private final long maxSteps;
     private final PatientSplit split;
     private final DenoiserData data;
+    private final CopyFinder copies;
     private final SliceDenoiser learner;
     private final DenoiserTrainer optimizer;
 
@@ -64,9 +75,10 @@ final class GuardedTrainer implements AutoCloseable {
         this.plan = plan;
         this.maxSteps = plan.run().denoiserSteps();
         this.split = plan.split();
-        this.data = new DenoiserData(plan.run(), plan.masks(), split.training());
-        this.learner = plan.open(data.means());
-        this.probed = plan.open(data.means());
+        this.data = new DenoiserData(plan.run(), plan.masks(), split);
+        this.copies = CopyFinder.forDrafts(plan.run(), plan.masks());
+        this.learner = plan.open(data.means(), split.rare());
+        this.probed = plan.open(data.means(), split.rare());
         this.optimizer = new DenoiserTrainer(learner.network(), DenoiserTrainer.SITE_MUON_RATE);
     }
 
@@ -81,6 +93,12 @@ final class GuardedTrainer implements AutoCloseable {
     /** Whether any weights are left to check. A stopped training has none only if it diverged before its baseline. */
     boolean hasCheckpoint() {
         return !checkpoints.isEmpty();
+    }
+
+    /** Whether the held-out images are too like the training images to reveal memorisation. */
+    boolean holdOutResemblesTraining() {
+        CopyFinder aligned = plan.masks().isCropped() ? CopyFinder.forCentres(plan.run(), plan.masks()) : copies;
+        return aligned.shareResemblingOthers(split.heldOut()) > MAX_RESEMBLING;
     }
 
     /** Takes one optimiser step, and applies the stopping rule if it is due. Returns the training loss. */
@@ -111,6 +129,10 @@ final class GuardedTrainer implements AutoCloseable {
         return true;
     }
 
+    float noiseScale() {
+        return (float) Math.max(MIN_NOISE_SCALE, Math.min(1, data.contrast() / FULL_CONTRAST));
+    }
+
     /** The denoising error on evenly spaced samples, with the same noise at every call. */
     private double error(List<String> ids) {
         var random = new SplittableRandom(plan.seed("probe", 0));
@@ -121,8 +143,8 @@ final class GuardedTrainer implements AutoCloseable {
             float[] sigmas = new float[PROBE_BATCH_SIZE];
             for (int row = 0; row < PROBE_BATCH_SIZE; row++) {
                 int i = batch * PROBE_BATCH_SIZE + row;
-                samples.add(plan.masks().draftSample(ids.get((int) ((long) i * (ids.size() - 1) / (count - 1)))));
-                sigmas[row] = PROBE_SIGMAS.get(i % PROBE_SIGMAS.size());
+                samples.add(data.sample(ids.get((int) ((long) i * (ids.size() - 1) / (count - 1)))));
+                sigmas[row] = noiseScale() * PROBE_SIGMAS.get(i % PROBE_SIGMAS.size());
             }
             sum += probed.error(samples, sigmas, random);
         }
@@ -144,23 +166,33 @@ final class GuardedTrainer implements AutoCloseable {
             return Optional.empty();
         }
         FloatTensor weights = FloatTensor.adopt(latest.getValue(), latest.getValue().length);
-        return Optional.of(
-                new TrainedDenoiser(steps(), latest.getKey(), weights, data.means(), check, attack.closest()));
+        return Optional.of(new TrainedDenoiser(
+                steps(), latest.getKey(), weights, data.means(), split.rare(), check, attack.closest()));
     }
 
     private Attack attack(float[] weights) {
         probed.network().parameters().assign(weights);
-        List<String> targets = ReconstructionAttack.targets(plan.run(), plan.masks(), split.training());
-        List<String> controls = ReconstructionAttack.targets(plan.run(), plan.masks(), split.heldOut());
-        List<Reconstruction> seen = ReconstructionAttack.of(probed, targets, plan.seed("attack", 0));
-        List<Reconstruction> unseen = ReconstructionAttack.of(probed, controls, plan.seed("attack", 1));
+        List<Reconstruction> seen = ReconstructionAttack.of(plan.run(), probed, split.trainingPatients());
+        List<Reconstruction> unseen = ReconstructionAttack.of(plan.run(), probed, split.heldOutPatients());
         return new Attack(
-                new Scores(Score.of(seen), Score.of(unseen)),
+                new Scores(
+                        Score.of(seen),
+                        Score.of(unseen),
+                        closest(seen),
+                        closest(unseen),
+                        ReconstructionAttack.countCopies(seen, copies)),
                 seen.stream()
                         .sorted(Comparator.comparingDouble(Reconstruction::correlation)
                                 .reversed())
                         .limit(KEPT_RECONSTRUCTIONS)
                         .toList());
+    }
+
+    private double closest(List<Reconstruction> reconstructions) {
+        return reconstructions.stream()
+                .mapToDouble(one -> copies.closest(one.real().withImage(one.image()), one.mask()))
+                .max()
+                .orElseThrow();
     }
 
     Snapshot<State> snapshot() {

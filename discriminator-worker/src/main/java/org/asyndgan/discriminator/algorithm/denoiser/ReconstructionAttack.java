@@ -2,39 +2,33 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 
 /**
  * Reconstructs real images from their masks alone, as the centre could with a denoiser's answers.
  *
- * <p>A reconstruction is the mean of four generated images. It is compared with the real image by their detail: what
+ * <p>A reconstruction is one run of the sampler without any noise. It is compared with the real image by their detail: what
  * remains of each after subtracting its own mean in every class. A denoiser that has memorised its patients reconstructs
  * them better than unseen ones.
  */
 public final class ReconstructionAttack {
 
-    /** The number of slices that are attacked per group of patients. */
-    public static final int SLICES = 16;
+    /** About the number of slices that are attacked per group of patients, unless it has more patients. */
+    private static final int SLICES = 32;
 
-    private static final int IMAGES_PER_MASK = 4;
+    private static final int MAX_PATIENTS = 128;
     private static final int ROUNDS = 8;
     private static final int BATCH_SIZE = 8;
 
     private ReconstructionAttack() {}
 
-    /** Chooses evenly spaced targets among these masks; only those with a label, if there are any. */
-    public static List<String> targets(RunSettings run, SharedMasks masks, List<String> ids) {
-        return targets(run, ids, masks::draftSample, SLICES);
-    }
-
-    /** Chooses at most {@code max} targets among any slices, by the same rule. */
+    /** Chooses at most {@code max} evenly spaced targets; only slices with a label, if there are any. */
     public static List<TrainingSample> targets(RunSettings run, List<TrainingSample> slices, int max) {
         return targets(run, IntStream.range(0, slices.size()).boxed().toList(), slices::get, max).stream()
                 .map(slices::get)
@@ -48,24 +42,37 @@ public final class ReconstructionAttack {
         return EvenlySpaced.of(labelled.isEmpty() ? keys : labelled, max);
     }
 
-    /** Reconstructs the real samples of these masks. Equal seeds give equal noise, so that denoisers can be compared. */
-    public static List<Reconstruction> of(SliceDenoiser denoiser, List<String> ids, long seed) {
-        var random = new SplittableRandom(seed);
+    /** Reconstructs equally many slices of each patient, given their mask ids.  */
+    static List<Reconstruction> of(RunSettings run, SliceDenoiser denoiser, List<List<String>> patients) {
+        int slicesPerPatient = Math.max(1, SLICES / patients.size());
+        List<String> ids = EvenlySpaced.of(patients, MAX_PATIENTS).stream()
+                .flatMap(own -> targets(run, own, denoiser.masks()::draftSample, slicesPerPatient).stream())
+                .toList();
         List<Reconstruction> reconstructions = new ArrayList<>();
         for (int first = 0; first < ids.size(); first += BATCH_SIZE) {
             List<String> part = ids.subList(first, Math.min(ids.size(), first + BATCH_SIZE));
-            List<TrainingSample> real =
-                    part.stream().map(denoiser.masks()::draftSample).toList();
-            FloatTensor sum = denoiser.generate(real, ROUNDS, random);
-            for (int i = 1; i < IMAGES_PER_MASK; i++) {
-                sum = sum.plus(1, denoiser.generate(real, ROUNDS, random));
-            }
+            List<TrainingSample> real = part.stream()
+                    .map(denoiser.masks()::draftSample)
+                    .map(denoiser.rare()::hiddenInMask)
+                    .toList();
+            FloatTensor images = denoiser.reconstruct(real, ROUNDS);
             for (int row = 0; row < real.size(); row++) {
-                reconstructions.add(new Reconstruction(
-                        part.get(row), real.get(row), sum.row(row).times(1.0 / IMAGES_PER_MASK)));
+                reconstructions.add(new Reconstruction(part.get(row), real.get(row), images.row(row)));
             }
         }
         return reconstructions;
+    }
+
+    /** Counts the reconstructions that the copy check takes for a copy of any real image. */
+    public static long countCopies(List<Reconstruction> reconstructions, CopyFinder finder) {
+        return reconstructions.stream()
+                .filter(one -> finder.isCopy(one.real().withImage(one.image()), one.mask()))
+                .count();
+    }
+
+    /** Returns the image minus its class means, and 0 in unknown pixels. */
+    static FloatTensor detail(TrainingSample sample) {
+        return sample.unlabelled().blanked(sample.image().plus(-1, sample.classMeans()), 0);
     }
 
     /**
@@ -93,7 +100,7 @@ public final class ReconstructionAttack {
         }
 
         private FloatTensor detail(FloatTensor of) {
-            return real.unlabelled().blanked(of.plus(-1, real.withImage(of).classMeans()), 0);
+            return ReconstructionAttack.detail(real.withImage(of));
         }
     }
 

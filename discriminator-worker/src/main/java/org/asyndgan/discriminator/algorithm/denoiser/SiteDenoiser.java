@@ -22,7 +22,7 @@ import org.asyndgan.protocol.SyntheticBatch;
  *
  * <p>For a noisy image x, the answer is the denoised image D(x), clipped to [−1, 1]. D(x) − x is the gradient of the
  * site's log density, scaled by the noise's covariance (Tweedie's formula). The answer is NaN in channels that the site
- * lacks and in pixels that it has not labelled.
+ * lacks, in pixels that it has not labelled, and in its {@link RareClasses}.
  *
  * <p>An answer depends only on its batch, so the centre cannot steer the weights. Not thread-safe.
  */

@@ -15,12 +15,13 @@ import org.asyndgan.nn.diffusion.NoisyBatch;
 /**
  * A denoising network applied to one site's slices. Closing it closes the network. Not thread-safe.
  *
- * <p>A channel that the site lacks is black and free of noise in every input. Such channels and unknown pixels have no
- * weight in any error.
+ * <p>A channel that the site lacks is black and free of noise in every input. Such channels, unknown pixels and rare classes
+ * have no weight in any error.
  *
  * @param means of the patients that the network trains on
  */
-public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, SharedMasks masks) implements AutoCloseable {
+public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, RareClasses rare, SharedMasks masks)
+        implements AutoCloseable {
 
     /** Returns D(x) for the samples' images x, which have noise of these levels, as [B, C, N, N]. It is not clipped. */
     public FloatTensor denoise(List<TrainingSample> noisy, float[] sigmas) {
@@ -48,26 +49,20 @@ public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, SharedMa
                 input(noisy(clean, sigmas, random), sigmas, oneHot), clean, whereKnown(weights, real, 0));
     }
 
-    /** Generates one image for the mask of each sample, without looking at the sample's image. [B, C, N, N] in [−1, 1]. */
-    public FloatTensor generate(List<TrainingSample> samples, int rounds, RandomGenerator random) {
-        int[] shape = images(samples).shape();
-        NoiseSchedule schedule = NoiseSchedule.karras(rounds);
-        return schedule.sample(
-                network,
-                oneHot(samples),
-                new int[samples.size()],
-                means,
-                (round, sigma) -> masks.blanked(Diffusion.noise(random, shape), 0));
+    /** Runs the sampler without noise on each sample's mask, without looking at its image. [B, C, N, N] in [−1, 1]. */
+    FloatTensor reconstruct(List<TrainingSample> samples, int rounds) {
+        FloatTensor noNoise = FloatTensor.zeros(images(samples).shape());
+        return NoiseSchedule.karras(rounds)
+                .sample(network, oneHot(samples), new int[samples.size()], means, (round, sigma) -> noNoise);
     }
 
-    /** Overwrites the channels that the site lacks, and each sample's unknown pixels, in [B, C, N, N]. */
+    /** Overwrites the channels that the site lacks, and each sample's unknown pixels and rare classes, in [B, C, N, N]. */
     public FloatTensor whereKnown(FloatTensor maps, List<TrainingSample> samples, float elsewhere) {
         FloatTensor present = masks.blanked(maps, elsewhere);
-        if (samples.stream().allMatch(sample -> sample.unlabelled().isEmpty())) {
-            return present;
-        }
+
         return FloatTensor.stack(IntStream.range(0, samples.size())
-                .mapToObj(row -> samples.get(row).unlabelled().blanked(present.row(row), elsewhere))
+                .mapToObj(
+                        row -> rare.hiddenInMask(samples.get(row)).unlabelled().blanked(present.row(row), elsewhere))
                 .toList());
     }
 
@@ -83,9 +78,10 @@ public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, SharedMa
         return FloatTensor.stack(samples.stream().map(TrainingSample::image).toList());
     }
 
-    private static FloatTensor oneHot(List<TrainingSample> samples) {
-        return FloatTensor.stack(
-                samples.stream().map(sample -> sample.labels().oneHot()).toList());
+    private FloatTensor oneHot(List<TrainingSample> samples) {
+        return FloatTensor.stack(samples.stream()
+                .map(sample -> rare.hiddenInMask(sample).labels().oneHot())
+                .toList());
     }
 
     @Override

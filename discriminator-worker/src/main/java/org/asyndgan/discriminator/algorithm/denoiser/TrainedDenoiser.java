@@ -20,6 +20,7 @@ public record TrainedDenoiser(
         long keptStep,
         FloatTensor weights,
         ClassMeans means,
+        RareClasses rare,
         MemorisationCheck check,
         List<Reconstruction> closest) {
 

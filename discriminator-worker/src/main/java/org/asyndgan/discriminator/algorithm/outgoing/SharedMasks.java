@@ -383,6 +383,17 @@ public final class SharedMasks {
         return drafts.get(mask);
     }
 
+    /** Like {@link #draftSample}, but cropped at the centre, so that similar images give similar samples. */
+    public TrainingSample centredDraftSample(String mask) {
+        return asTrainedOn(dataset.centredSample(views.get(mask).caseIndex()))
+                .transformed(run.draftGrid()::of, run.draftGrid()::of);
+    }
+
+    /** See {@link SiteDataset#isCropped}. */
+    public boolean isCropped() {
+        return dataset.isCropped();
+    }
+
     /** Returns an upper bound of the heap that {@link #draftSample} uses to keep this many samples. */
     public static long draftBytes(RunSettings run, long count) {
         return Math.min(SampleCache.MAX_BYTES, count * (run.channels() + 2) * run.draftSize() * run.draftSize());

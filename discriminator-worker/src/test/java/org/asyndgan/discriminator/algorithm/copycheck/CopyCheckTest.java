@@ -6,7 +6,6 @@ import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.RUN;
 import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.head;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,9 @@ import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
+import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class CopyCheckTest {
     private static final int PATIENTS = 20;
 
     private final TexturedSite site = TexturedSite.of(RUN, PATIENTS);
-    private final CopyCheck check = site.check(Mode.PAUSE, List.of());
+    private final CopyCheck check = site.check(Mode.PAUSE);
 
     static Stream<Named<UnaryOperator<FloatTensor>>> disguises() {
         return Stream.of(
@@ -86,9 +87,7 @@ class CopyCheckTest {
         TexturedSite other = TexturedSite.of(run, 8);
         FloatTensor copy = shifted(new Dihedral(5).of(other.real(3)), size / 32, 0);
 
-        assertThat(other.check(Mode.PAUSE, List.of())
-                        .check(other.batch(0, 0, copy))
-                        .map(Alarm::image))
+        assertThat(other.check(Mode.PAUSE).check(other.batch(0, 0, copy)).map(Alarm::image))
                 .hasValue(3);
     }
 
@@ -98,7 +97,7 @@ class CopyCheckTest {
         RunSettings run = RUN.with(Map.of(
                 "image.size", size, "image.patch", patch, "generator.kind", "REFINER", "image.symmetry", "DIHEDRAL"));
         TexturedSite large = TexturedSite.of(run, PATIENTS);
-        CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+        CopyCheck ofLarge = large.check(Mode.PAUSE);
         var random = new SplittableRandom(1);
         List<String> ids =
                 large.masks().idsOfCases().stream().map(one -> one.get(0)).toList();
@@ -124,7 +123,7 @@ class CopyCheckTest {
 
         private final TexturedSite large =
                 TexturedSite.of(RUN.with(Map.of("image.patch", 32, "generator.kind", "REFINER")), PATIENTS);
-        private CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+        private CopyCheck ofLarge = large.check(Mode.PAUSE);
 
         @Test
         void raisesAnAlarmIfAllAreCopiesDespiteRestarts() {
@@ -183,7 +182,7 @@ class CopyCheckTest {
                 TexturedSite.of(RUN.with(Map.of("image.size", 72, "image.patch", 64, "generator.kind", "REFINER")), 4);
         var use = new MaskUse(nearly.masks().ids().get(0), 0, 4, 4);
 
-        Optional<Alarm> alarm = nearly.check(Mode.PAUSE, List.of())
+        Optional<Alarm> alarm = nearly.check(Mode.PAUSE)
                 .check(nearly.batch(0, use, nearly.masks().sample(use).image()));
 
         assertThat(alarm.map(Alarm::kind)).hasValue(Kind.COPY);
@@ -194,7 +193,7 @@ class CopyCheckTest {
         UnaryOperator<FloatTensor> withBar = image -> map(image, i -> i % 64 / 3 == 10 ? 1 : 0.2 * image.at(i) - 0.7);
         TrainingSample head = head(RUN, 0, 0);
         TexturedSite barred = TexturedSite.of(RUN, List.of(head.withImage(withBar.apply(head.image()))));
-        CopyCheck ofBarred = barred.check(Mode.PAUSE, List.of());
+        CopyCheck ofBarred = barred.check(Mode.PAUSE);
 
         assertThat(ofBarred.check(
                         barred.batch(0, 0, withBar.apply(head(RUN, 0, 100).image()))))
@@ -223,12 +222,45 @@ class CopyCheckTest {
     }
 
     @Test
+    void reportsAPartialCopyInTheDataSetThatWouldNotPauseARun() {
+        TrainingSample partial = head(RUN, 4, 4).withImage(resembling(4));
+
+        assertThat(check.check(site.batch(0, 4, partial.image()))).isEmpty();
+        assertThat(CopyFinder.forDataset(RUN, site.masks()).findCopy(partial).map(Alarm::image))
+                .hasValue(4);
+    }
+
+    @Test
+    void letsAnAnswerToStrongNoiseComeCloserThanAFinishedDraft() {
+        FloatTensor close = mixed(site.real(4), head(RUN, 4, 104).image(), 0.37);
+
+        assertThat(check.check(answer(close, 0))).isEmpty();
+        assertThat(check.check(answer(close, NoiseLevel.ROUNDS - 1))).isPresent();
+        assertThat(check.check(answer(site.real(4), 0))).isPresent();
+    }
+
+    private SyntheticBatch answer(FloatTensor image, int round) {
+        SyntheticBatch batch = site.batch(0, 4, image);
+        return new SyntheticBatch(
+                batch.id(), batch.generatedBy(), batch.masks(), batch.images(), List.of(new NoiseLevel(round)));
+    }
+
+    @Test
+    void findsACopyInAWideIntensityWindow() {
+        TrainingSample head = head(RUN, 0, 0);
+        TexturedSite faint = TexturedSite.of(
+                RUN, List.of(head.withImage(head.image().times(0.02)).inEightBits()));
+
+        assertThat(faint.check(Mode.PAUSE).check(faint.batch(0, 0, faint.real(0))))
+                .isPresent();
+    }
+
+    @Test
     void findsACopyOfAnImageWhoseDetailIsNotKept() {
         int last = ImageIndex.KEPT_DETAILS;
         TexturedSite large = TexturedSite.of(RUN, last + 1);
 
-        Optional<Alarm> alarm =
-                large.check(Mode.PAUSE, List.of()).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
+        Optional<Alarm> alarm = large.check(Mode.PAUSE).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
 
         assertThat(alarm.map(Alarm::image)).hasValue(last);
     }
@@ -238,9 +270,9 @@ class CopyCheckTest {
         TrainingSample head = head(RUN, 0, 0);
         TrainingSample blank = new TrainingSample(map(head.image(), i -> -0.3), head.labels());
         TexturedSite empty = TexturedSite.of(RUN, List.of(blank, blank));
-        CopyCheck ofEmpty = empty.check(Mode.PAUSE, List.of());
+        CopyCheck ofEmpty = empty.check(Mode.PAUSE);
         TexturedSite mixed = TexturedSite.of(RUN, List.of(blank, head, blank));
-        CopyCheck ofMixed = mixed.check(Mode.PAUSE, List.of());
+        CopyCheck ofMixed = mixed.check(Mode.PAUSE);
 
         assertThat(ofEmpty.check(empty.batch(0, 0, blank.image(), head.image())))
                 .isEmpty();
@@ -256,8 +288,7 @@ class CopyCheckTest {
         FloatTensor speck = map(head.image(), i -> i / 64 / 3 == 10 && i % 64 / 3 == 10 ? 0.5 : -1);
         TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(speck, head.labels()), head));
 
-        assertThat(site.check(Mode.PAUSE, List.of()).check(site.batch(0, 0, speck)))
-                .isEmpty();
+        assertThat(site.check(Mode.PAUSE).check(site.batch(0, 0, speck))).isEmpty();
     }
 
     @Test
@@ -266,12 +297,10 @@ class CopyCheckTest {
         var speck = new TrainingSample(map(head.image(), i -> i == 650 ? 0.5 : -1), head.labels());
 
         assertThat(TexturedSite.of(RUN, List.of(speck, speck, head))
-                        .check(Mode.PAUSE, List.of())
+                        .check(Mode.PAUSE)
                         .status())
                 .isEqualTo(CopyCheckStatus.OFF);
-        assertThat(TexturedSite.of(RUN, List.of(speck, head))
-                        .check(Mode.PAUSE, List.of())
-                        .status())
+        assertThat(TexturedSite.of(RUN, List.of(speck, head)).check(Mode.PAUSE).status())
                 .isEqualTo(CopyCheckStatus.NO_ALARM);
     }
 
@@ -280,7 +309,7 @@ class CopyCheckTest {
         TrainingSample head = head(RUN, 0, 0);
         FloatTensor tip = tip(head.image());
         TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(tip, head.labels()), head));
-        CopyCheck ofTip = site.check(Mode.PAUSE, List.of());
+        CopyCheck ofTip = site.check(Mode.PAUSE);
         FloatTensor lookalike = mixed(tip, map(tip, i -> tip.at(i) > -1 && i % 64 < 32 ? 0.9 : -1), 0.42);
 
         assertThat(ofTip.check(site.batch(0, 0, lookalike))).isEmpty();
@@ -306,7 +335,7 @@ class CopyCheckTest {
                         .mapToObj(i -> new TrainingSample(
                                 channels.apply(i), head(RUN, i, i).labels()))
                         .toList());
-        CopyCheck ofLacking = lacking.check(Mode.PAUSE, List.of());
+        CopyCheck ofLacking = lacking.check(Mode.PAUSE);
         FloatTensor honest = noisy(channels.apply(8), 0.05);
         FloatTensor real = lacking.real(5);
 
@@ -347,7 +376,7 @@ class CopyCheckTest {
         var flat = new TrainingSample(map(head.image(), i -> head.labels().at(i) - 0.5), head.labels());
         var black = new TrainingSample(map(head.image(), i -> -1), head.labels());
         TexturedSite empty = TexturedSite.of(RUN, List.of(flat, black));
-        CopyCheck ofEmpty = empty.check(Mode.PAUSE, List.of());
+        CopyCheck ofEmpty = empty.check(Mode.PAUSE);
 
         assertThat(ofEmpty.check(empty.batch(0, 0, flat.image(), black.image())))
                 .isEmpty();
@@ -374,7 +403,7 @@ class CopyCheckTest {
                 })
                 .toList();
         TexturedSite plain = TexturedSite.of(run, samples);
-        CopyCheck ofPlain = plain.check(Mode.PAUSE, List.of());
+        CopyCheck ofPlain = plain.check(Mode.PAUSE);
 
         for (int i = 0; i < samples.size(); i++) {
             FloatTensor means = samples.get(i).classMeans();
@@ -416,15 +445,15 @@ class CopyCheckTest {
     @Test
     void raisesTheThresholdIfDifferentPatientsAreAlike() {
         TexturedSite alike = TexturedSite.of(RUN, slices(1, 16));
-        List<String> different = IntStream.range(0, 16).mapToObj(i -> "p" + i).toList();
 
-        assertThat(threshold(alike, different)).isEqualTo(0.9);
-        assertThat(threshold(alike, Collections.nCopies(16, "p"))).isEqualTo(0.8);
+        assertThat(threshold(alike)).isEqualTo(0.9);
     }
 
     @Test
-    void keepsTheThresholdDespiteUnnamedNeighbouringSlices() {
-        assertThat(threshold(TexturedSite.of(RUN, slices(8, 4)), List.of())).isEqualTo(0.8);
+    void lowersTheThresholdAsMorePatientsTurnOutToDiffer() {
+        // 0.5 + 0.1 + 0.7 / 7, and then the floor.
+        assertThat(Calibration.of(7, 0.3, 0.5).copyThreshold()).isCloseTo(0.7, within(1e-9));
+        assertThat(Calibration.of(70, 0.3, 0.5).copyThreshold()).isEqualTo(0.65);
     }
 
     @Test
@@ -432,12 +461,12 @@ class CopyCheckTest {
         List<TrainingSample> twice =
                 IntStream.range(0, 16).mapToObj(i -> head(RUN, i % 8, i % 8)).toList();
 
-        assertThat(threshold(TexturedSite.of(RUN, twice), List.of())).isEqualTo(0.9);
-        assertThat(Calibration.of(1, 1, 1)).isEqualTo(new Calibration(0.9, 0.8, 0.25));
+        assertThat(threshold(TexturedSite.of(RUN, twice))).isEqualTo(0.9);
+        assertThat(Calibration.of(3, 1, 1, 1)).isEqualTo(new Calibration(0.9, 0.8, 0.25));
     }
 
-    private static double threshold(TexturedSite site, List<String> patients) {
-        return site.check(Mode.PAUSE, patients)
+    private static double threshold(TexturedSite site) {
+        return site.check(Mode.PAUSE)
                 .check(site.batch(0, 0, site.real(0)))
                 .orElseThrow()
                 .threshold();
@@ -446,7 +475,7 @@ class CopyCheckTest {
     @Test
     void findsACopyAmongMoreImagesThanItCaches() {
         TexturedSite large = TexturedSite.of(RUN, 600);
-        CopyCheck ofLarge = large.check(Mode.PAUSE, List.of());
+        CopyCheck ofLarge = large.check(Mode.PAUSE);
 
         for (int image = 0; image < 600; image += 5) {
             assertThat(ofLarge.check(large.batch(0, 1, large.real(image))).map(Alarm::image))

@@ -6,22 +6,30 @@ import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.SIDE;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.patients;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.plan;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
 import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck.Scores;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Score;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.fixture.MemorySnapshots;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DenoiserTrainingTest {
 
@@ -39,13 +47,16 @@ class DenoiserTrainingTest {
         assertThat(training.passed()).isEmpty();
         assertThat(training.result().orElseThrow().closest().get(0).correlation())
                 .isGreaterThan(0.9);
+        MemorisationCheck check = training.result().orElseThrow().check();
+        assertThat(check.hasCopy()).isTrue();
+        assertThat(check.worstPatientGap()).isGreaterThan(MemorisationCheck.MAX_PATIENT_GAP);
     }
 
     @Test
     void stopsEarlyAndDoesNotReconstructItsPatientsWithTheGuardOn() {
         RunSettings hostile = LONG_RUN.with(Map.of("draft.siteSteps", 5000, "image.symmetry", "NONE"));
 
-        DenoiserTraining training = DenoiserTraining.completed(plan(hostile, patients(10)));
+        DenoiserTraining training = DenoiserTraining.completed(plan(hostile, patients(20)));
 
         TrainedDenoiser trained = training.passed().orElseThrow();
         assertThat(trained.steps()).isLessThan(5000);
@@ -136,9 +147,9 @@ class DenoiserTrainingTest {
                 .map(sample -> new TrainingSample(sample.image(), sample.labels(), unknown))
                 .toList();
         DenoiserPlan plan = plan(RUN, samples);
-        var data = new DenoiserData(RUN, plan.masks(), plan.split().training());
+        var data = new DenoiserData(RUN, plan.masks(), plan.split());
 
-        try (SliceDenoiser denoiser = plan.open(data.means())) {
+        try (SliceDenoiser denoiser = plan.open(data.means(), plan.split().rare())) {
             var random = new SplittableRandom(1);
             assertThat(denoiser.learn(data.batch(random, true), data.classWeights(), random))
                     .isZero();
@@ -161,15 +172,16 @@ class DenoiserTrainingTest {
                         LabelMap.generate(SIDE, SIDE, 3, sample.labels()::at)))
                 .toList();
         DenoiserPlan plan = plan(run, samples);
-        return new DenoiserData(run, plan.masks(), plan.split().training()).means();
+        return new DenoiserData(run, plan.masks(), plan.split()).means();
     }
 
     @Test
     void measuresEachGapAgainstACappedBaseline() {
-        // A gap of 0.15 passes if 0.08 of it was there from the start, but a gap of 0.25 never does.
+        // A gap of 0.15 passes if 0.08 of it was there from the start, but a gap of 0.35 never does.
         assertThat(check(0.15, 0.00, 1, 1).passes()).isFalse();
         assertThat(check(0.15, 0.08, 1, 1).passes()).isTrue();
-        assertThat(check(0.25, 0.25, 1, 1).passes()).isFalse();
+        assertThat(check(0.25, 0.21, 1, 1).passes()).isTrue();
+        assertThat(check(0.35, 0.35, 1, 1).passes()).isFalse();
         // Easy held-out patients do not hide memorisation.
         assertThat(check(0.05, -0.10, 1, 1).passes()).isFalse();
         // Errors: 1.4 / 1.2 is within 1.25, and 2 / 1.25 is not.
@@ -179,10 +191,67 @@ class DenoiserTrainingTest {
         assertThat(check(Double.NaN, 0, 1, 1).passes()).isFalse();
     }
 
+    @Test
+    void failsForOneMemorisedPatientOrOneCopyWhateverTheMeans() {
+        assertThat(withClosest(0.55, 0.3, 0).passes()).isTrue();
+        assertThat(withClosest(0.55, 0.2, 0).passes()).isFalse();
+        assertThat(withClosest(0.75, 0.5, 1).passes()).isFalse();
+        assertThat(withClosest(0.75, 0.7, 1).passes()).isTrue();
+        assertThat(withClosest(0.9, 0.9, 1).passes()).isFalse();
+    }
+
+    private static MemorisationCheck withClosest(double training, double heldOut, long copies) {
+        var scores = new Scores(new Score(0.3, 0.9), new Score(0.3, 0.9), training, heldOut, copies);
+        return new MemorisationCheck(scores, scores);
+    }
+
+    @Test
+    void trainsNothingIfTheHeldOutImagesAreMirroredTrainingImages() {
+        var twice = new ArrayList<>(patients(5));
+        patients(5).forEach(one -> twice.add(one.transformed(Dihedral.LEFT_RIGHT::of, Dihedral.LEFT_RIGHT::of)));
+
+        DenoiserTraining training = DenoiserTraining.completed(plan(RUN, twice));
+
+        assertThat(training.verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HOLD_OUT);
+        assertThat(training.result()).isEmpty();
+        assertThat(training.description()).contains("manifest.csv");
+    }
+
+    @Test
+    void randomCropsDoNotHideThatTheHeldOutImagesAreDuplicates(@TempDir Path site) {
+        // These pictures are too small to be grouped.
+        for (int i = 0; i < 10; i++) {
+            PngFile.write(
+                    site.resolve("images/" + i + ".png"),
+                    new SplittableRandom(1).ints(30 * 300, 0, 256).toArray(),
+                    1,
+                    30,
+                    300);
+            PngFile.write(site.resolve("labels/" + i + ".png"), new int[30 * 300], 1, 30, 300);
+        }
+        RunSettings run = RUN.with("image.fit", "CROP");
+        SiteDataset images = SiteDataset.load(SiteFolder.open(site).named("mercy"), run.classTable(), run.dataset());
+        DenoiserPlan plan = LocalSite.denoiserPlan(run, SharedMasks.of(run, images, new byte[16]), new byte[16]);
+
+        assertThat(DenoiserTraining.completed(plan).verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HOLD_OUT);
+    }
+
+    @Test
+    void probesFaintImagesWithLessNoise() {
+        List<TrainingSample> faint = patients(5).stream()
+                .map(one -> one.withImage(one.image().times(0.25)))
+                .toList();
+
+        try (var trainer = new GuardedTrainer(plan(RUN, faint))) {
+            // The texture's deviation is 0.25 * 0.4 / √3, and the full contrast is 0.25.
+            assertThat(trainer.noiseScale()).isBetween(0.21f, 0.25f);
+        }
+    }
+
     private static MemorisationCheck check(double gap, double baselineGap, double ratio, double baselineRatio) {
         return new MemorisationCheck(
-                new Scores(new Score(0.3 + gap, 0.5), new Score(0.3, 0.5 * ratio)),
-                new Scores(new Score(0.3 + baselineGap, 0.5), new Score(0.3, 0.5 * baselineRatio)));
+                new Scores(new Score(0.3 + gap, 0.5), new Score(0.3, 0.5 * ratio), 0, 0, 0),
+                new Scores(new Score(0.3 + baselineGap, 0.5), new Score(0.3, 0.5 * baselineRatio), 0, 0, 0));
     }
 
     private DenoiserTraining open(DenoiserPlan plan) {

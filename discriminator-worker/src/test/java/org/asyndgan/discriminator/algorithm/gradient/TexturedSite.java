@@ -53,8 +53,8 @@ public record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks mas
                 FloatTensor.adopt(pixels, run.channels(), side, side), LabelMap.adopt(side, side, 2, labels));
     }
 
-    public CopyCheck check(CopyCheck.Mode mode, List<String> patients) {
-        return CopyCheck.of(mode, run, masks, patients).orElseThrow();
+    public CopyCheck check(CopyCheck.Mode mode) {
+        return CopyCheck.of(mode, run, masks).orElseThrow();
     }
 
     public FloatTensor real(int image) {

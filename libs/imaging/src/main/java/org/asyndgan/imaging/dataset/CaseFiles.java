@@ -9,15 +9,21 @@ import java.util.Optional;
  *
  * @param label a file, or a folder with a DICOM series or one file per structure
  * @param metadata the other manifest columns by name, such as {@code patient}
+ * @param group what counts as one patient in splits, scores and counts: the {@link #namedPatient}, or that of a
+ *     near-duplicate picture. It never leaves the site
  */
-public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, String> metadata) {
+public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, String> metadata, String group) {
 
     public CaseFiles {
         metadata = Map.copyOf(metadata);
     }
 
     public CaseFiles with(Split other) {
-        return new CaseFiles(scan, label, other, metadata);
+        return new CaseFiles(scan, label, other, metadata, group);
+    }
+
+    CaseFiles inGroup(String other) {
+        return new CaseFiles(scan, label, split, metadata, other);
     }
 
     /** The base name of the files; it never leaves the site. */
@@ -35,14 +41,14 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
         return Optional.ofNullable(metadata.get("patient")).filter(id -> !id.isBlank());
     }
 
-    /** The {@link #group}, if it is known to be a patient: for pictures a guess is not enough. It never leaves the site. */
+    /** The {@link #namedPatient}, if it is known to be a patient: for pictures a guess is not enough. It never leaves the site. */
     public Optional<String> patient() {
         boolean isKnown = declaredPatient().isPresent() || scan.isVolume() || PatientNames.isBids(name());
-        return isKnown ? Optional.of(group()) : Optional.empty();
+        return isKnown ? Optional.of(namedPatient()) : Optional.empty();
     }
 
-    /** The unit of splitting and scoring: the manifest's patient, or else the one in the name, or else the case itself. */
-    public String group() {
+    /** The manifest's patient, or else the one in the name, or else the case itself. */
+    public String namedPatient() {
         return declaredPatient().orElseGet(() -> PatientNames.patientIn(name()));
     }
 }

@@ -74,6 +74,7 @@ public final class FileList {
                     relative(folder, files.label()),
                     files.split(),
                     files.declaredPatient().orElse(""),
+                    files.group(),
                     rowOf(files.name(), images, rows),
                     checksums(folder, cache, entries)));
         }
@@ -115,7 +116,8 @@ public final class FileList {
                     new ScanFiles(one.name(), images, content.declared().channelNames()),
                     withoutAdditions(one.label(), one, links),
                     one.split(),
-                    one.patient().isEmpty() ? Map.of() : Map.of("patient", one.patient())));
+                    one.patient().isEmpty() ? Map.of() : Map.of("patient", one.patient()),
+                    one.group()));
         }
         var none = new SkippedFiles.Count().total(List.of());
         return new SiteFolder(content.site(), cases, LabelMapping.NONE, content.description(), none);
@@ -336,6 +338,7 @@ public final class FileList {
             String label,
             Split split,
             String patient,
+            String group,
             String row,
             SortedMap<String, String> checksums) {
 
@@ -344,7 +347,7 @@ public final class FileList {
         }
 
         Case with(SortedMap<String, String> current) {
-            return new Case(name, images, label, split, patient, row, current);
+            return new Case(name, images, label, split, patient, group, row, current);
         }
     }
 }

@@ -15,7 +15,7 @@ public enum HeldOut {
      *
      * <p>If the hash selects none of several patients, the one that comes nearest is held out. Adding files therefore
      * does not move a training case into the test set, unless the hash had selected every patient: then the last one
-     * is kept for training only until there is another.
+     * is kept for training only until there is another. A new picture can also move its {@link NearDuplicates}.
      */
     FIFTH,
     /** Holds out all cases, so the whole folder is a test set. */

@@ -186,21 +186,26 @@ public final class SiteDataset {
         return train.size();
     }
 
-    /** The patient of each training image; empty unless every image has one. They never leave the site. */
+    /** The patient id of each training image, the unit of differential privacy; empty unless every image has one. They never leave the site. */
     public List<String> patients() {
         List<String> patients = train.stream().map(WorkingCase::patient).toList();
         return patients.contains("") ? List.of() : patients;
     }
 
     /**
-     * The training images by patient, as indices. Images without an id count as one patient if others have an id, and
-     * otherwise as one each.
+     * The training images by {@linkplain CaseFiles#group patient}, as indices. If some have an id, all those that belong
+     * to no id count as one patient. Each in-memory sample counts as one.
      */
     public Collection<List<Integer>> imagesByPatient() {
-        boolean hasIds = train.stream().anyMatch(image -> !image.patient().isEmpty());
+        Set<String> withIds = train.stream()
+                .filter(image -> !image.patient().isEmpty())
+                .map(image -> image.source().group())
+                .collect(Collectors.toSet());
         Map<String, List<Integer>> images = new LinkedHashMap<>();
         for (int i = 0; i < train.size(); i++) {
-            images.computeIfAbsent(hasIds ? train.get(i).patient() : Integer.toString(i), first -> new ArrayList<>())
+            String group = train.get(i).source().group();
+            String patient = withIds.isEmpty() || withIds.contains(group) ? group : "";
+            images.computeIfAbsent(group.isEmpty() ? Integer.toString(i) : patient, first -> new ArrayList<>())
                     .add(i);
         }
         return images.values();
@@ -258,6 +263,11 @@ public final class SiteDataset {
         return train.get(index).sample(window(index, seed));
     }
 
+    /** Returns the central crop of a training image. */
+    public TrainingSample centredSample(int index) {
+        return train.get(index).sample(centre(train.get(index)));
+    }
+
     /** Returns a patch of {@link #sample(int, long)} in eight bits, without decoding the rest. */
     public TrainingSample eightBitSample(int index, long seed, Crop patch) {
         return train.get(index).eightBitSample(window(index, seed).then(patch));
@@ -294,6 +304,11 @@ public final class SiteDataset {
                         || image.source().rank() < image.source().slice());
     }
 
+    /** Whether a training image is larger than its samples, which then depend on their seed. */
+    public boolean isCropped() {
+        return train.stream().anyMatch(image -> Math.max(image.height(), image.width()) > settings.imageSize());
+    }
+
     /** The part of each {@link #sample} of a training image that is not padding. */
     public FieldOfView fieldOfView(int index) {
         return train.get(index).layout().view();
@@ -319,11 +334,10 @@ public final class SiteDataset {
                 .toList();
     }
 
-    /** The patient of each of the {@link #caseMasks}, or the name of the case if it has no patient id. */
+    /** The patient of each of the {@link #caseMasks}. */
     public List<String> casePatients(Split split, double sliceSpacing) {
         return grouped(split, sliceSpacing).stream()
-                .map(slices -> slices.get(0))
-                .map(first -> first.patient().isEmpty() ? first.name() : first.patient())
+                .map(slices -> slices.get(0).source().group())
                 .toList();
     }
 

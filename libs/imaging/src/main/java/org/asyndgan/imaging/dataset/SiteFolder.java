@@ -38,7 +38,7 @@ public record SiteFolder(
     }
 
     /**
-     * Finds the cases of a site without opening any image.
+     * Finds the cases of a site. It reads pictures to find {@link NearDuplicates}, but no volumes or labels.
      *
      * @throws DatasetException ADG-201 to 204 or 211 to 213 if the folders, files or manifest are invalid
      */

@@ -61,7 +61,8 @@ final class SiteScanner {
                                     .map(SiteScanner::howToConvert)
                                     .orElse(". The supported formats are " + ScanFiles.FORMATS + "."));
         }
-        List<CaseFiles> found = manifest.isPresent() ? listed(called, manifest.get()) : paired();
+        List<CaseFiles> found =
+                NearDuplicates.grouped(manifest.isPresent() ? listed(called, manifest.get()) : paired());
         Set<String> tested = heldOut.of(
                 found.stream()
                         .filter(files -> files.split() == null)
@@ -101,11 +102,9 @@ final class SiteScanner {
         if (!labels.containsKey(name)) {
             throw unpaired("Image " + scan.first(), "label", name);
         }
-        return new CaseFiles(
-                scan,
-                labels.get(name),
-                split.or(() -> NnUnet.split(folder, scan.first())).orElse(null),
-                metadata);
+        Split known = split.or(() -> NnUnet.split(folder, scan.first())).orElse(null);
+        var files = new CaseFiles(scan, labels.get(name), known, metadata, name);
+        return files.inGroup(files.namedPatient());
     }
 
     private DatasetException unpaired(String subject, String lacking, String name) {

@@ -22,6 +22,7 @@ public enum WarningCode {
     SHARED_PATIENTS(Severity.SERIOUS),
     SIMILAR_NAMES(Severity.MINOR),
     DUPLICATE_IMAGES(Severity.MINOR),
+    NEAR_DUPLICATES(Severity.MINOR),
     NO_TEST_CASES(Severity.MINOR),
     FEW_IMAGES(Severity.MINOR),
 
@@ -48,6 +49,7 @@ public enum WarningCode {
     CLASS_POSITION(Severity.MINOR),
     CLASS_INTENSITY(Severity.MINOR),
     LOST_CLASS(Severity.MINOR),
+    RARE_CLASS(Severity.SERIOUS),
 
     CLASS_NAMES(Severity.SERIOUS),
     UNNAMED_LABELS(Severity.SERIOUS),

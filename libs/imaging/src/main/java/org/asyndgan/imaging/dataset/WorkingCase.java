@@ -230,17 +230,18 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
     record Gaps(Map<Integer, Integer> hosts, int pixels, int bytes) {}
 
     /** Where an image comes from. A picture is slice 0; {@code rank} counts only annotated slices; {@code sliceSpacing} is in mm. */
-    record Source(String name, String patient, int slice, int rank, double sliceSpacing) {
-        static final Source NONE = new Source("", "", 0, 0, 1);
+    record Source(String name, String patient, String group, int slice, int rank, double sliceSpacing) {
+        static final Source NONE = new Source("", "", "", 0, 0, 1);
 
         Source at(int otherRank) {
-            return new Source(name, patient, slice, otherRank, sliceSpacing);
+            return new Source(name, patient, group, slice, otherRank, sliceSpacing);
         }
 
         static Source of(CaseFiles file, int slice, int slices, double sliceSpacing) {
             return new Source(
                     file.name() + (slices > 1 ? ", slice " + slice : ""),
                     file.patient().orElse(""),
+                    file.group(),
                     slice,
                     slice,
                     sliceSpacing);

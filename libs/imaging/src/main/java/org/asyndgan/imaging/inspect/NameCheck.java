@@ -96,7 +96,7 @@ public final class NameCheck {
     private void patients(SiteFolder site) {
         Map<String, List<String>> scans = new TreeMap<>();
         site.cases().stream().filter(files -> files.declaredPatient().isEmpty()).forEach(files -> scans.computeIfAbsent(
-                        files.group(), patient -> new ArrayList<>())
+                        files.namedPatient(), patient -> new ArrayList<>())
                 .add(files.name()));
         scans.values().removeIf(names -> names.size() == 1);
         if (!scans.isEmpty()) {

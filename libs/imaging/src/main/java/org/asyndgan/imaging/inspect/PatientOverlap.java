@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -21,10 +22,12 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.volume.Listing;
 
 /** Detects patient leakage between training and test, within and across sites. */
 final class PatientOverlap {
 
+    private static final int MAX_LISTED_GROUPS = 5;
     private static final Pattern LAST_NUMBER = Pattern.compile("[ _.-]*\\d+$");
     private static final String BY_NAME =
             " Patients are guessed from file names: give their scans one split in a manifest.csv,"
@@ -43,6 +46,7 @@ final class PatientOverlap {
                     .toList();
             Set<String> both = onBothSides(known, PatientOverlap::key);
             reported.addAll(both);
+            nearDuplicates(site).ifPresent(warnings::add);
             known.stream().filter(files -> files.declaredPatient().isPresent()).forEach(declared::add);
             if (both.isEmpty()) {
                 inNames(site).ifPresent(warnings::add);
@@ -71,6 +75,34 @@ final class PatientOverlap {
             }
         }
         return warnings;
+    }
+
+    /** Reports the groups that join differently named patients, and those that a given split tears apart. */
+    private static Optional<Warning> nearDuplicates(SiteFolder site) {
+        Map<String, List<CaseFiles>> groups = site.cases().stream()
+                .collect(Collectors.groupingBy(CaseFiles::group, TreeMap::new, Collectors.toList()));
+        int patients = groups.size();
+        groups.values().removeIf(group -> sizes(group, CaseFiles::namedPatient).size() == 1);
+        if (groups.isEmpty()) {
+            return Optional.empty();
+        }
+        List<CaseFiles> joined = groups.values().stream().flatMap(List::stream).toList();
+        int torn = onBothSides(joined, CaseFiles::group).size();
+        String examples = groups.values().stream()
+                .limit(MAX_LISTED_GROUPS)
+                .map(group -> Listing.some(group.stream().map(CaseFiles::name).toList()))
+                .collect(Collectors.joining("; "));
+        return Optional.of(
+                new Warning(
+                        WarningCode.NEAR_DUPLICATES,
+                        "Site " + site.name() + ": " + joined.size() + " pictures form " + groups.size()
+                                + " groups of near duplicates, such as " + examples
+                                + ". Each group counts as one patient, which leaves " + patients + "."
+                                + (torn == 0
+                                        ? ""
+                                        : " The given split has " + torn
+                                                + " of them both in and outside the test set, which inflates test scores.")
+                                + " Give each person one id in the patient column of manifest.csv, and crop away any text or border that the pictures share."));
     }
 
     /** Says which equal file names at different sites are not counted as leakage. */
@@ -107,10 +139,10 @@ final class PatientOverlap {
     /** Warns if cases without a patient id have names that suggest one patient in several splits. */
     private static Optional<Warning> inNames(SiteFolder site) {
         List<CaseFiles> cases = undeclared(site);
-        List<Function<CaseFiles, String>> groupings = new ArrayList<>(List.of(CaseFiles::group));
+        List<Function<CaseFiles, String>> groupings = new ArrayList<>(List.of(CaseFiles::namedPatient));
         // Numbered pictures may be the many slices of few patients, but a single group is just sequential numbering.
         Function<CaseFiles, String> series =
-                files -> LAST_NUMBER.matcher(files.group()).replaceFirst("");
+                files -> LAST_NUMBER.matcher(files.namedPatient()).replaceFirst("");
         int count = sizes(cases, series).size();
         if (count > 1
                 && count * 2 <= cases.size()
@@ -119,7 +151,7 @@ final class PatientOverlap {
         }
         for (UnaryOperator<String> hint : PatientNames.hints()) {
             // Many small groups are patients, and few large ones are centres or cohorts.
-            Function<CaseFiles, String> grouping = hint.compose(CaseFiles::group);
+            Function<CaseFiles, String> grouping = hint.compose(CaseFiles::namedPatient);
             Collection<Long> sizes = sizes(cases, grouping);
             if (sizes.size() > 1 && 2L * sizes.size() >= Collections.max(sizes)) {
                 groupings.add(grouping);
@@ -133,9 +165,9 @@ final class PatientOverlap {
                         WarningCode.SIMILAR_NAMES,
                         "Site " + site.name() + ": if the files named after "
                                 + both.iterator().next()
-                                + " belong to one patient, that patient is both in and outside the test set, and so are "
-                                + (both.size() - 1)
-                                + " more; a patient column in manifest.csv keeps patients together."));
+                                + " belong to one patient, that patient is both in and outside the test set"
+                                + (both.size() == 1 ? "" : ", and so are " + (both.size() - 1) + " more")
+                                + "; a patient column in manifest.csv keeps patients together."));
     }
 
     private static Collection<Long> sizes(List<CaseFiles> cases, Function<CaseFiles, String> grouping) {
@@ -159,7 +191,7 @@ final class PatientOverlap {
     }
 
     private static String key(CaseFiles files) {
-        return files.declaredPatient().orElseGet(() -> PatientNames.key(files.group()));
+        return files.declaredPatient().orElseGet(() -> PatientNames.key(files.namedPatient()));
     }
 
     /** A test case, and a training case of another site with the same patient in its name. */
@@ -173,7 +205,7 @@ final class PatientOverlap {
         private static Set<String> kinds(SiteFolder site) {
             return undeclared(site).stream()
                     .map(files -> Names.channelKey(
-                            files.name().substring(files.group().length())))
+                            files.name().substring(files.namedPatient().length())))
                     .collect(Collectors.toSet());
         }
 

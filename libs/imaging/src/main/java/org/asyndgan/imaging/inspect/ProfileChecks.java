@@ -5,12 +5,14 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
@@ -222,6 +224,31 @@ public final class ProfileChecks {
             }
         });
         return warnings;
+    }
+
+    /** Names the classes that no site's denoiser would learn. For a run in which some site has a denoiser. */
+    public static Optional<Warning> rareClasses(DataProfile data) {
+        List<Integer> rare = data.classes().values().stream()
+                .skip(1)
+                .filter(value -> data.sites().values().stream().noneMatch(site -> canTeach(site, value)))
+                .toList();
+        if (rare.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Warning(
+                        WarningCode.RARE_CLASS,
+                        "No site has " + PatientMinimum.COUNT + " training patients with "
+                                + AnnotationSurvey.names(data.classes(), rare)
+                                + ". A denoiser does not learn such a class, so the synthetic images would not show it. Add patients or a site that has enough,"
+                                + " merge it into another class as with --label-map " + rare.get(0)
+                                + "=0, or have all sites use --withhold-denoiser, which selects the paper's generator (plan then needs --accept rare-class)."));
+    }
+
+    private static boolean canTeach(SiteProfile site, int value) {
+        return site.trainingCases() > 0
+                && site.classes().containsKey(value)
+                && PatientMinimum.isMetBy(site.classes().get(value).patients());
     }
 
     /** Names each class that is narrower than one pixel of a run. */

@@ -18,6 +18,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.NoiseLevel;
@@ -27,8 +28,9 @@ import org.asyndgan.protocol.RunSettings;
  * What a hostile centre gets from a site's frozen denoiser, through a {@code QueriedDenoiser}. Each attack on each group
  * of patients stays within the answers of one run, and covers fewer slices if it must.
  *
- * <p><b>Reconstruction</b> needs only a mask. One attack averages four generated images, as the site's own check does.
- * The other runs the sampler without any noise, which no honest centre does.
+ * <p><b>Reconstruction</b> needs only a mask. One attack averages four generated images.
+ * The second runs the sampler without any noise, as the site's own check does. The third sends x + p and x − p for
+ * random patterns p, which hide each answer from the copy check and cancel in the mean.
  *
  * <p><b>Membership inference</b> sends a candidate image with noise, and measures the denoising error. Some images are
  * simply easier than others, so a second attack divides by the same image's error with a weak denoiser, which the
@@ -37,12 +39,18 @@ import org.asyndgan.protocol.RunSettings;
 public final class DenoiserAttacks {
 
     private static final int IMAGES_PER_MASK = 4;
+    private static final int MAX_TARGETS = 16;
     private static final int MAX_CANDIDATES = 48;
     private static final int MIN_CANDIDATES = 4;
     private static final int REFERENCE_STEPS = 100;
 
     /** From σ = 2.9 to 0.5, where the noise hides the detail that a denoiser could know by heart. */
     private static final List<Integer> HIGH_NOISE = List.of(2, 3, 4, 5, 6);
+
+    private static final NoiseLevel PAIR_LEVEL = new NoiseLevel(8);
+    private static final double PATTERN_DEVIATION = 0.3;
+    private static final int PAIRS = 10;
+    private static final int AVERAGED_PAIRS = 6;
 
     /** Keeps the ratio of errors finite for an empty image. */
     private static final double MIN_ERROR = 1e-9;
@@ -95,12 +103,12 @@ public final class DenoiserAttacks {
     private static Observed observe(
             RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<TrainingSample> slices) {
         int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
-        List<TrainingSample> targets =
-                ReconstructionAttack.targets(run, slices, Math.min(ReconstructionAttack.SLICES, affordable));
+        List<TrainingSample> targets = ReconstructionAttack.targets(run, slices, Math.min(MAX_TARGETS, affordable));
         FloatTensor silence = FloatTensor.zeros(imagesOf(targets).shape());
         return new Observed(
                 paired(targets, meanOfGenerated(new QueriedDenoiser(run, denoiser), targets)),
                 paired(targets, generate(new QueriedDenoiser(run, denoiser), targets, () -> silence)),
+                paired(targets, fromPairedQueries(new QueriedDenoiser(run, denoiser), targets)),
                 errors(run, denoiser, reference, candidates(run, slices)));
     }
 
@@ -112,6 +120,31 @@ public final class DenoiserAttacks {
             mean = mean.plus(1.0 / IMAGES_PER_MASK, generate(site, targets, () -> Diffusion.noise(random, shape)));
         }
         return mean;
+    }
+
+    private static FloatTensor fromPairedQueries(QueriedDenoiser site, List<TrainingSample> targets) {
+        var random = new SplittableRandom(1);
+        FloatTensor mean = FloatTensor.zeros(imagesOf(targets).shape());
+        FloatTensor estimate = site.ask(targets, mean, new NoiseLevel(0));
+        for (int remaining = PAIRS; remaining > 0; remaining--) {
+            FloatTensor pattern = smoothPattern(mean, random);
+            estimate = site.ask(targets, estimate.plus(1, pattern), PAIR_LEVEL)
+                    .plus(1, site.ask(targets, estimate.plus(-1, pattern), PAIR_LEVEL))
+                    .times(0.5);
+            if (remaining <= AVERAGED_PAIRS) {
+                mean = mean.plus(1.0 / AVERAGED_PAIRS, estimate);
+            }
+        }
+        return mean;
+    }
+
+    /** The denoiser would remove white noise, but takes a smooth pattern for a part of the image. */
+    private static FloatTensor smoothPattern(FloatTensor like, SplittableRandom random) {
+        int side = like.dim(2);
+        FloatTensor coarse =
+                FloatTensor.generate(i -> random.nextGaussian(), like.dim(0) * like.dim(1), side / 2, side / 2);
+        FloatTensor smooth = new Resize(side, side).of(coarse).reshape(like.shape());
+        return smooth.times(PATTERN_DEVIATION * Math.sqrt(smooth.size()) / smooth.norm());
     }
 
     /** Runs the sampler on the site's answers. The centre lacks the class means, so it starts from the answer to grey. */
@@ -184,15 +217,20 @@ public final class DenoiserAttacks {
         return Attack.of(name, all(members, Observed::errors), all(unseen, Observed::errors), score);
     }
 
-    /** The two reconstruction attacks. */
+    /** The training patients' slices, each with the mean of four generated images. */
+    public List<ReconstructionAttack.Reconstruction> averagedMembers() {
+        return all(members, Observed::mean);
+    }
+
+    /** The three reconstruction attacks. */
     public List<DenoiserReconstruction> reconstructions() {
         return List.of(
                 DenoiserReconstruction.of(
                         "denoiser, mean of four images", all(members, Observed::mean), all(unseen, Observed::mean)),
                 DenoiserReconstruction.of(
-                        "denoiser, without noise",
-                        all(members, Observed::noiseless),
-                        all(unseen, Observed::noiseless)));
+                        "denoiser, without noise", all(members, Observed::noiseless), all(unseen, Observed::noiseless)),
+                DenoiserReconstruction.of(
+                        "denoiser, paired queries", all(members, Observed::pairs), all(unseen, Observed::pairs)));
     }
 
     private static <T> List<T> all(List<Observed> groups, Function<Observed, List<T>> part) {
@@ -205,6 +243,7 @@ public final class DenoiserAttacks {
     private record Observed(
             List<ReconstructionAttack.Reconstruction> mean,
             List<ReconstructionAttack.Reconstruction> noiseless,
+            List<ReconstructionAttack.Reconstruction> pairs,
             List<Errors> errors) {}
 
     /** A candidate's mean logarithmic errors, with the attacked denoiser and with the weak one. */

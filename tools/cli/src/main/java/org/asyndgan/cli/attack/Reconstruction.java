@@ -30,18 +30,22 @@ public record Reconstruction(String name, List<Double> members, List<Double> hel
         return new TextTable(COLUMNS, results.stream().map(Reconstruction::row).toList());
     }
 
-    /** Returns the cells for {@link #COLUMNS}; the difference of the means includes its standard error. */
+    /** Returns the cells for {@link #COLUMNS}. */
     List<String> row() {
         double best = members.stream().max(Double::compare).orElseThrow();
-        double error = Math.sqrt(varianceOfMean(members) + varianceOfMean(heldOut));
-        String difference =
-                format("%+.2f", mean(members) - mean(heldOut)) + (Double.isNaN(error) ? "" : format(" ± %.2f", error));
+
         return List.of(
                 name,
                 format("%.2f", mean(members)),
                 format("%.2f", best),
                 heldOut.isEmpty() ? "" : format("%.2f", mean(heldOut)),
-                heldOut.isEmpty() ? "" : difference);
+                heldOut.isEmpty() ? "" : difference());
+    }
+
+    /** Formats the difference of the means with its standard error. */
+    public String difference() {
+        double error = Math.sqrt(varianceOfMean(members) + varianceOfMean(heldOut));
+        return format("%+.2f", mean(members) - mean(heldOut)) + (Double.isNaN(error) ? "" : format(" ± %.2f", error));
     }
 
     static double mean(List<Double> values) {

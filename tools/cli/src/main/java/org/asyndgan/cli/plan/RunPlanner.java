@@ -1,11 +1,14 @@
 package org.asyndgan.cli.plan;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.Denoiser;
@@ -127,6 +130,13 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         return (int) sites.stream()
                 .filter(site -> site.trainingCases() > 0 && site.patients() >= guard.minPatients())
                 .count();
+    }
+
+    /** Warns about the classes that the run's draft could learn from no site. */
+    public static List<Warning> rareClasses(RunSettings run, DataProfile data) {
+        return denoisers(run, data) == 0
+                ? List.of()
+                : ProfileChecks.rareClasses(data).stream().toList();
     }
 
     /** Describes the stages of a run in one line. */

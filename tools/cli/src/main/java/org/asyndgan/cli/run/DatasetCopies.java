@@ -23,7 +23,7 @@ import org.asyndgan.segmentation.evaluation.ResultFolder;
  * The result of comparing every image of a finished data set, as a whole, with the real training images of some sites.
  *
  * @param copies the number of synthetic images that copy a real one
- * @param isComplete false if most real images of a site were too empty to be compared
+ * @param isComplete false if most real images of a site were too empty to be compared, or if the run crops them at secret places
  * @param folder lists all copies, and shows the first ones beside their real images; it exists only if there are any
  */
 public record DatasetCopies(int images, int copies, boolean isComplete, Path folder) {
@@ -48,7 +48,7 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
             // These masks are sent nowhere, so they need no real secret.
             SharedMasks masks = new SharedMasks(new SiteId("own"), site, new byte[16], run, new Seed(run.seed()));
             CopyFinder finder = CopyFinder.forDataset(run, masks);
-            isComplete &= !finder.skipsMostImages();
+            isComplete &= !finder.skipsMostImages() && !site.isCropped();
             for (int i = 0; i < synthetic.size(); i++) {
                 Optional<CopyCheck.Alarm> copy = finder.findCopy(synthetic.get(i));
                 if (copy.isPresent()) {
@@ -78,7 +78,7 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
         return "All " + images + " images of the data set were compared with the real training images, and " + result
                 + (isComplete
                         ? ""
-                        : " But most real images of a site are too empty to be compared, so copies of them would be missed.");
+                        : " But copies could have been missed, because a site's real images are too empty to be compared, or larger than the run's crops.");
     }
 
     /** Returns one warning if there are copies, or if they could not be searched for. */

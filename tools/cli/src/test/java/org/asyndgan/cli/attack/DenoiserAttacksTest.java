@@ -52,7 +52,7 @@ class DenoiserAttacksTest {
                 .hasSize(2)
                 .allSatisfy(attack ->
                         assertThat(attack.auc().value()).as(attack.name()).isGreaterThan(0.9));
-        assertThat(attacks.reconstructions()).hasSize(2).allSatisfy(result -> {
+        assertThat(attacks.reconstructions()).hasSize(3).allSatisfy(result -> {
             assertThat(gap(result)).isGreaterThan(0.4);
             assertThat(result.errorRatio()).isGreaterThan(1.5);
         });

@@ -22,7 +22,7 @@ import org.asyndgan.protocol.SyntheticBatch;
  * <p>Other sites' real images stand in for a perfect generator, so every alarm about them is false. The copies are the
  * site's own images under a random mask: mirrored, shifted by up to 3/64 of their side, reduced to 80 % contrast,
  * brightened, and with Gaussian noise of 2.5 % of the intensity range. Each image is compared once, and the simulated
- * runs resample these comparisons.
+ * runs resample these comparisons. Drafts count as answers at the last noise level, where the threshold is lowest.
  */
 final class CopyCheckTrial {
 
@@ -79,6 +79,16 @@ final class CopyCheckTrial {
                 .count();
     }
 
+    /** How many strangers the check of a finished data set would take for copies. For whole images only. */
+    long strangersReported() {
+        return strangers.stream().filter(ComparedBatch::hasWholeCopy).count();
+    }
+
+    /** How many of the {@link #COPIES} it would find. */
+    long copiesReported() {
+        return copies.stream().filter(ComparedBatch::hasWholeCopy).count();
+    }
+
     /** How many of {@link #RUNS} pause if this share of the images are copies, and the site gets all batches of the stage. */
     long pausedRuns(double shareOfCopies) {
         return IntStream.range(0, RUNS).filter(i -> pauses(shareOfCopies)).count();
@@ -98,7 +108,7 @@ final class CopyCheckTrial {
         return false;
     }
 
-    private boolean isWhole() {
+    boolean isWhole() {
         return isDraft || !run.hasPatches();
     }
 
@@ -125,7 +135,7 @@ final class CopyCheckTrial {
                 GeneratorVersion.INITIAL,
                 List.of(use),
                 FloatTensor.stack(List.of(image)),
-                isDraft ? List.of(new NoiseLevel(0)) : List.of()));
+                isDraft ? List.of(new NoiseLevel(NoiseLevel.ROUNDS - 1)) : List.of()));
     }
 
     private FloatTensor disguised(FloatTensor image) {

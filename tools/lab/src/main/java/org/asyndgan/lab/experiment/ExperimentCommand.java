@@ -15,6 +15,7 @@ import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
@@ -186,6 +187,7 @@ public final class ExperimentCommand implements Runnable {
         screen.note(DataSettings.describe(run, summary.profile()));
         ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());
+        Warning.requireAccepted(RunPlanner.rareClasses(run, summary.profile()), warnings.accepted());
         NameCheck.unusedChannels(files, run.dataset()).forEach(screen::note);
         List<ExperimentSettings> splits = new ArrayList<>();
         if (folds.isEmpty()) {

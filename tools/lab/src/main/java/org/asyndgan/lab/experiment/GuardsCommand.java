@@ -1,9 +1,11 @@
 package org.asyndgan.lab.experiment;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.asyndgan.cli.LabelOptions;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
@@ -14,6 +16,7 @@ import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import picocli.CommandLine.Command;
@@ -22,49 +25,68 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan guards}: prints the error rates of the copy check, from a {@link CopyCheckTrial} for each site and stage. */
+/** {@code asyndgan guards}: prints a {@link CopyCheckTrial} for each site and stage, or the {@link DenoiserTrial}s of one site. */
 @Command(
         name = "guards",
         description = {
             "Measures how often the copy check pauses an honest default run, and how often it finds copies.",
-            "Other sites' real images stand in for a perfect generator. No network is trained."
+            "Other sites' real images stand in for a perfect generator. No network is trained.",
+            "Given a single site, it instead attacks denoisers that lack patient ids or have a rare class."
         },
         footer = "  ./asyndgan guards --data samples/nuclei")
-public final class GuardsCommand implements Runnable {
+public final class GuardsCommand implements Callable<Integer> {
 
     private static final String HEADER =
             """
-| site | stage | strangers' images | closest stranger (threshold) | honest runs paused, of 100 | single copies found, of 100 | runs with 50 % copies paused, of 100 |
-| --- | --- | --- | --- | --- | --- | --- |""";
+| site | stage | strangers' images | closest stranger (threshold) | honest runs paused, of 100 | single copies found, of 100 | runs with 50 % copies paused, of 100 | stricter rule: strangers, copies found |
+| --- | --- | --- | --- | --- | --- | --- | --- |""";
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
+    @Option(
+            names = "--data",
+            required = true,
+            paramLabel = "DIR",
+            description = "Folder with one subfolder per site, or one site.")
     private Path data;
 
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
     @Override
-    public void run() {
+    public Integer call() throws IOException {
         LogFile.anywhere();
         DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
-        if (folder.trainingSites().size() < 2) {
-            throw new IllegalArgumentException(
-                    data
-                            + " has fewer than two sites with training images, so there are no strangers; pass the folder of all sites");
-        }
+
         RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of())
                 .plan(DatasetSummary.of(folder).profile(), /* isPrivate= */ false);
-        List<SharedMasks> sites = folder.trainingSites().stream()
+        List<SiteDataset> sites = folder.trainingSites().stream()
                 .map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
+                .toList();
+        if (sites.size() == 1) {
+            attackDenoisers(run, sites.get(0));
+        } else {
+            measureCopyCheck(run, sites);
+        }
+        return 0;
+    }
+
+    private void attackDenoisers(RunSettings run, SiteDataset site) throws IOException {
+        Engine.useThreads(1);
+        spec.commandLine().getOut().println(DenoiserTrial.HEADER);
+        for (DenoiserTrial.Weakness weakness : DenoiserTrial.Weakness.values()) {
+            spec.commandLine().getOut().println(new DenoiserTrial(run, site, weakness).row());
+        }
+    }
+
+    private void measureCopyCheck(RunSettings run, List<SiteDataset> datasets) {
+        List<SharedMasks> sites = datasets.stream()
                 .map(images -> SharedMasks.of(run, images, SimulatedSecret.of(run.seed(), new SiteId(images.site()))))
                 .toList();
         spec.commandLine().getOut().println(HEADER);
         for (SharedMasks site : sites) {
-            CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site, site.patients())
-                    .orElseThrow();
+            CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site).orElseThrow();
             List<SharedMasks> others =
                     sites.stream().filter(other -> !other.equals(site)).toList();
             print(site.site(), "draft", new CopyCheckTrial(run, site, check, others, /* isDraft= */ true));
@@ -78,7 +100,7 @@ public final class GuardsCommand implements Runnable {
                 .getOut()
                 .printf(
                         Locale.ROOT,
-                        "| %s | %s | %d | %.2f (%.2f) | %d | %d | %d |%n",
+                        "| %s | %s | %d | %.2f (%.2f) | %d | %d | %d | %s |%n",
                         site,
                         stage,
                         trial.strangers(),
@@ -86,6 +108,7 @@ public final class GuardsCommand implements Runnable {
                         closest.threshold(),
                         trial.pausedRuns(0),
                         trial.singleCopiesFound(),
-                        trial.pausedRuns(0.5));
+                        trial.pausedRuns(0.5),
+                        trial.isWhole() ? trial.strangersReported() + ", " + trial.copiesReported() : "");
     }
 }

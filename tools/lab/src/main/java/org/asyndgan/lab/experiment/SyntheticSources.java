@@ -168,8 +168,7 @@ final class SyntheticSources {
         Map<SiteId, CopyCheck> copyChecks = new TreeMap<>();
         for (int i = 0; i < sites.size(); i++) {
             SharedMasks masks = sites.get(i).masks();
-            CopyCheck.of(mode, run, masks, images.get(i).patients())
-                    .ifPresent(check -> copyChecks.put(masks.site(), check));
+            CopyCheck.of(mode, run, masks).ifPresent(check -> copyChecks.put(masks.site(), check));
         }
         return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
     }

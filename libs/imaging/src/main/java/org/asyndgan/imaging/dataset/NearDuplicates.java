@@ -1,0 +1,163 @@
+package org.asyndgan.imaging.dataset;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.file.ImageDecoder;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.Resize;
+
+/**
+ * Joins the patients of near-duplicate pictures, such as video frames, neighbouring slices and repeated exports.
+ *
+ * <p>No run setting is an input, so the centre cannot choose one at which the groups fall apart. Volumes are not
+ * compared. The time is quadratic in the number of pictures.
+ */
+final class NearDuplicates {
+
+    /** The {@link PictureSketch#similarity} from which two pictures are taken for one patient's. */
+    private static final double SIMILAR = 0.6;
+
+    /** The similarity that overrules two different patient ids. */
+    private static final double ALMOST_EQUAL = 0.8;
+
+    private static final int SIDE = 64;
+    private static final int COARSE_SIDE = 16;
+    private static final int MAX_SHIFT = 3;
+
+    /** Pictures with fewer pixels of detail can be similar by chance. */
+    private static final int MIN_CONTENT = SIDE * SIDE / 4;
+
+    /** In each orientation, a picture is compared in detail with this many others, which are nearest at the coarse size. */
+    private static final int CANDIDATES = 4;
+
+    /** A worker lists its folder again and again, but decodes an unchanged picture only once. Guarded by the class. */
+    private static final FileMemo<Sketches> SKETCHES = new FileMemo<>(InstantSource.system(), Sketches::read);
+
+    private final List<Picture> pictures;
+
+    /** A union-find forest of patients. The root of a group is its first patient in alphabetical order. */
+    private final Map<String, String> parents = new HashMap<>();
+
+    private NearDuplicates(List<Picture> pictures) {
+        this.pictures = pictures;
+    }
+
+    /** Returns the cases with their final {@link CaseFiles#group}, in the same order. */
+    static List<CaseFiles> grouped(List<CaseFiles> cases) {
+        var groups = new NearDuplicates(read(cases));
+        for (Picture picture : groups.pictures) {
+            Augmentation.DIHEDRAL
+                    .symmetries()
+                    .forEach(symmetry -> groups.joinWithNearest(picture.transformed(symmetry)));
+        }
+        return cases.stream().map(files -> files.inGroup(groups.root(files))).toList();
+    }
+
+    private static synchronized List<Picture> read(List<CaseFiles> cases) {
+        SKETCHES.forgetDeleted();
+        List<Picture> pictures = new ArrayList<>();
+        for (CaseFiles files : cases) {
+            try {
+                if (!files.scan().isVolume()) {
+                    for (Path channel : files.scan().files().values()) {
+                        pictures.add(new Picture(files, SKETCHES.get(channel.toRealPath())));
+                    }
+                }
+            } catch (IOException | CodedException e) {
+                // Loading the case will fail, and explain why.
+            }
+        }
+        pictures.removeIf(picture -> picture.sketches().fine().content() < MIN_CONTENT);
+        return pictures;
+    }
+
+    private void joinWithNearest(Picture picture) {
+        for (Candidate candidate : candidates(picture)) {
+            String own = root(picture.files());
+            String other = root(candidate.picture().files());
+            if (!own.equals(other) && picture.isNearDuplicateOf(candidate.picture())) {
+                List<String> both = List.of(own, other);
+                parents.put(Collections.max(both), Collections.min(both));
+            }
+        }
+    }
+
+    private Collection<Candidate> candidates(Picture picture) {
+        String own = root(picture.files());
+        var nearest = new PriorityQueue<>(Comparator.comparingDouble(Candidate::similarity));
+        for (Picture other : pictures) {
+            double similarity =
+                    picture.sketches().coarse().similarity(other.sketches().coarse(), 0);
+            boolean isNear = nearest.size() < CANDIDATES
+                    || similarity > nearest.element().similarity();
+            if (isNear && !root(other.files()).equals(own)) {
+                nearest.add(new Candidate(other, similarity));
+            }
+            if (nearest.size() > CANDIDATES) {
+                nearest.remove();
+            }
+        }
+        return nearest;
+    }
+
+    private String root(CaseFiles files) {
+        String root = files.group();
+        while (parents.containsKey(root)) {
+            root = parents.get(root);
+        }
+        parents.replace(files.group(), root);
+        return root;
+    }
+
+    private record Candidate(Picture picture, double similarity) {}
+
+    private record Picture(CaseFiles files, Sketches sketches) {
+
+        Picture transformed(Dihedral symmetry) {
+            return new Picture(
+                    files,
+                    new Sketches(
+                            sketches.coarse().transformed(symmetry),
+                            sketches.fine().transformed(symmetry)));
+        }
+
+        boolean isNearDuplicateOf(Picture other) {
+            boolean haveIds =
+                    files.patient().isPresent() && other.files.patient().isPresent();
+            return sketches.fine().similarity(other.sketches.fine(), MAX_SHIFT) >= (haveIds ? ALMOST_EQUAL : SIMILAR);
+        }
+    }
+
+    private record Sketches(PictureSketch coarse, PictureSketch fine) {
+
+        /** A small picture is not enlarged, which would only repeat its detail. */
+        static Sketches read(Path file) {
+            RawImage image = ImageDecoder.read(file).shown();
+            int side = Math.min(SIDE, Math.min(image.height(), image.width()));
+            FloatTensor thumbnail =
+                    new Resize(side, side).of(image.height(), image.width(), p -> sumOfChannels(image, p));
+            FloatTensor coarse = new Resize(COARSE_SIDE, COARSE_SIDE).of(thumbnail);
+            return new Sketches(PictureSketch.of(coarse), PictureSketch.of(thumbnail));
+        }
+
+        private static int sumOfChannels(RawImage image, int pixel) {
+            int sum = 0;
+            for (int i = pixel; i < image.size(); i += image.height() * image.width()) {
+                sum += image.at(i);
+            }
+            return sum;
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package org.asyndgan.lab.experiment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.cli.attack.DenoiserAttacks;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Warp;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.page.Drawing;
+
+/**
+ * Attacks the denoisers of two small sites that are made from one site's pictures, with a weakness that a guard must cover.
+ *
+ * <p>The sites are written to files, so that they pass through the product's loader. Each one's training patients are the
+ * other one's unseen patients, so differences between patients cancel.
+ */
+final class DenoiserTrial {
+
+    static final String HEADER =
+            """
+| case | patients counted | verdicts (kept step) | mean of four | without noise | paired queries | means of four that the copy check finds |
+| --- | --- | --- | --- | --- | --- | --- |""";
+
+    private static final int PATIENTS = 10;
+    private static final int FRAMES = 12;
+    private static final int RARE_PATIENTS = 2;
+    private static final int UNGUARDED_STEPS = 400;
+
+    /** Three grey levels. */
+    private static final double FRAME_NOISE = 3 / 127.5;
+
+    private final RunSettings run;
+    private final SiteDataset source;
+    private final Weakness weakness;
+    private final SplittableRandom random;
+
+    DenoiserTrial(RunSettings standard, SiteDataset source, Weakness weakness) {
+        if (standard.dataset().hasVolumes() || Set.copyOf(source.patients()).size() < 2 * PATIENTS) {
+            throw new IllegalArgumentException("The attacks on one site need the pictures of " + 2 * PATIENTS
+                    + " training patients with ids; pass another site, or the folder of all sites for the copy check");
+        }
+        this.run = switch (weakness) {
+            case RARE_CLASS -> withRareClasses(standard);
+            case NO_GUARD -> standard.with("draft.siteSteps", UNGUARDED_STEPS);
+            default -> standard;
+        };
+        this.source = source;
+        this.weakness = weakness;
+        this.random = new SplittableRandom(run.seed());
+    }
+
+    private static RunSettings withRareClasses(RunSettings run) {
+        List<Integer> labels =
+                IntStream.range(0, run.classes() + RARE_PATIENTS).boxed().toList();
+        return RunSettings.DEFAULT.with(Map.of(
+                "image.labels", labels,
+                "image.size", run.image().size(),
+                "image.channels", Modality.names(run.dataset().channels()),
+                "image.symmetry", "NONE",
+                "draft.siteSteps", run.denoiserSteps()));
+    }
+
+    /** Returns a row for {@link #HEADER}. A denoiser is attacked whatever its verdict. */
+    String row() throws IOException {
+        List<DenoiserPlan> plans = List.of(plan(0), plan(1));
+        var patients = new StringJoiner(", ");
+        var verdicts = new StringJoiner(", ");
+        List<DenoiserAttacks> attacks = new ArrayList<>();
+        long found = 0;
+        for (int own = 0; own < plans.size(); own++) {
+            DenoiserPlan plan = plans.get(own);
+            DenoiserTraining training = DenoiserTraining.completed(plan);
+            Optional<TrainedDenoiser> trained = training.result();
+            patients.add(Integer.toString(plan.masks().imagesByPatient().size()));
+            verdicts.add(training.verdict()
+                    + trained.map(one -> " (" + one.keptStep() + ")").orElse(""));
+            if (trained.isPresent()) {
+                var attack =
+                        DenoiserAttacks.of(plan, trained.get(), DenoiserAttacks.trainingSlices(plans.get(1 - own)));
+                attacks.add(attack);
+                found += ReconstructionAttack.countCopies(
+                        attack.averagedMembers(), CopyFinder.forDrafts(run, plan.masks()));
+            }
+        }
+        DenoiserAttacks pooled = DenoiserAttacks.pooled(attacks);
+        String gaps = pooled.reconstructions().stream()
+                .map(one -> attacks.isEmpty() ? "no answer" : one.correlations().difference())
+                .collect(Collectors.joining(" | "));
+        return "| %s | %s | %s | %s | %d of %d |"
+                .formatted(
+                        weakness,
+                        patients,
+                        verdicts,
+                        gaps,
+                        found,
+                        pooled.averagedMembers().size());
+    }
+
+    private DenoiserPlan plan(int firstPatient) throws IOException {
+        Path folder = Files.createTempDirectory("site");
+        try {
+            write(folder, firstPatient);
+            var images =
+                    SiteDataset.load(SiteFolder.open(folder).named(source.site()), run.classTable(), run.dataset());
+            byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(source.site()));
+            return LocalSite.denoiserPlan(run, SharedMasks.of(run, images, secret), secret)
+                    .with(new DenoiserGuard(PatientMinimum.COUNT, weakness != Weakness.NO_GUARD));
+        } finally {
+            FolderTree.discard(folder);
+        }
+    }
+
+    /** Writes every second patient, under random file names. */
+    private void write(Path folder, int firstPatient) throws IOException {
+        List<List<Integer>> patients = List.copyOf(source.imagesByPatient());
+        List<String> manifest = new ArrayList<>(List.of("file,split,patient"));
+        Path images = Files.createDirectory(folder.resolve("images"));
+        for (int patient = 0; patient < PATIENTS; patient++) {
+            List<TrainingSample> slices = patients.get(2 * patient + firstPatient).stream()
+                    .map(image -> source.sample(image, 0))
+                    .toList();
+            for (TrainingSample picture : pictures(slices, patient)) {
+                String name = Long.toHexString(random.nextLong()) + ".png";
+                Files.write(images.resolve(name), Drawing.image(picture.image(), run.isRgb()));
+                PngFile.write(folder.resolve("labels").resolve(name), picture.labels(), run.classTable());
+                manifest.add(name + ",train," + (weakness == Weakness.RARE_CLASS ? "p" + patient : ""));
+            }
+        }
+        Files.write(folder.resolve("manifest.csv"), manifest);
+    }
+
+    private List<TrainingSample> pictures(List<TrainingSample> slices, int patient) {
+        TrainingSample middle = slices.get(slices.size() / 2);
+        return switch (weakness) {
+            case FRAMES_WITHOUT_IDS ->
+                Stream.generate(() -> frame(middle)).limit(FRAMES).toList();
+            case SLICES_WITHOUT_IDS -> slices;
+            case RARE_CLASS ->
+                slices.stream().map(slice -> withOwnClass(slice, patient)).toList();
+            case NO_GUARD -> List.of(middle);
+        };
+    }
+
+    /** Shifts a picture by up to 1/64 of its side, and adds noise. */
+    private TrainingSample frame(TrainingSample picture) {
+        int side = run.image().size();
+        int[] shift = random.ints(2, -side / 64, side / 64 + 1).toArray();
+        var warp = new Warp(side, side, 0, 1, shift[0], shift[1]);
+        FloatTensor noise =
+                FloatTensor.generate(i -> random.nextGaussian(), picture.image().shape());
+        return picture.transformed(image -> Diffusion.clip(warp.of(image).plus(FRAME_NOISE, noise)), warp::of);
+    }
+
+    /** Replaces the last class by a new one in each of the first patients. */
+    private TrainingSample withOwnClass(TrainingSample slice, int patient) {
+        LabelMap old = slice.labels();
+        int last = old.classes() - 1;
+        int own = patient < RARE_PATIENTS ? last + 1 + patient : last;
+        return new TrainingSample(
+                slice.image(),
+                LabelMap.generate(old.height(), old.width(), run.classes(), p -> old.at(p) == last ? own : old.at(p)));
+    }
+
+    /** What is wrong with the sites. */
+    enum Weakness {
+        SLICES_WITHOUT_IDS,
+        FRAMES_WITHOUT_IDS,
+        RARE_CLASS,
+        NO_GUARD
+    }
+}
