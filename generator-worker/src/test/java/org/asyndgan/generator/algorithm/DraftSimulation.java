@@ -493,6 +493,7 @@ class DraftSimulation {
                         own.origin(),
                         own.styles(),
                         own.examples(),
+                        own.organs(),
                         own.limits())
                 .writeTo(path);
         GeneratorFile file = GeneratorFile.read(path);

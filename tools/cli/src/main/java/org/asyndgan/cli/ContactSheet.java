@@ -4,10 +4,8 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
@@ -20,7 +18,6 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
@@ -36,33 +33,10 @@ public final class ContactSheet {
 
     private ContactSheet() {}
 
-    /**
-     * Writes what the networks will see as a PNG file. The sites follow each other from the top, in name order.
-     *
-     * @return the masks of the training cases that it has read, which are the first few of each site
-     */
-    static List<CaseMask> write(Path file, DatasetFolder data, RunSettings run) throws IOException {
-        List<SiteFolder> sites = shownSites(data);
-        List<CaseMask> masks = new ArrayList<>();
-        IntFunction<List<TrainingSample>> band = s -> {
-            SiteDataset images = firstCases(sites.get(s), run);
-            masks.addAll(images.caseMasks(Split.TRAIN, run.image().sliceSpacing()));
-            return samples(images);
-        };
-        write(file, new LazyList<>(sites.size(), band), ROWS_PER_SITE, run);
-        return masks;
-    }
-
-    /** Returns the same masks as {@link #write(Path, DatasetFolder, RunSettings)}, without writing a sheet. */
-    static List<CaseMask> masks(DatasetFolder data, RunSettings run) {
-        return shownSites(data).stream()
-                .flatMap(site ->
-                        firstCases(site, run).caseMasks(Split.TRAIN, run.image().sliceSpacing()).stream())
-                .toList();
-    }
-
-    private static List<SiteFolder> shownSites(DatasetFolder data) {
-        return data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
+    /** Writes what the networks will see as a PNG file. The sites follow each other from the top, in name order. */
+    static void write(Path file, DatasetFolder data, RunSettings run) throws IOException {
+        List<SiteFolder> sites = data.trainingSites().isEmpty() ? data.sites() : data.trainingSites();
+        write(file, new LazyList<>(sites.size(), s -> samples(firstCases(sites.get(s), run))), ROWS_PER_SITE, run);
     }
 
     /** Writes a private PNG file with a band of {@code rows} rows for each list, from its least to its most foreground. */

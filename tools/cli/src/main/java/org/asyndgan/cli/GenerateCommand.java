@@ -1,8 +1,11 @@
 package org.asyndgan.cli;
 
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -35,6 +38,8 @@ import picocli.CommandLine.Option;
             "  ./asyndgan generate --generator generator.safetensors --masks my-labels --out mine"
         })
 public final class GenerateCommand implements Runnable {
+    /** An image that is enlarged by less looks no blurrier. */
+    private static final double NOTABLE_ENLARGEMENT = 1.1;
 
     @Option(
             names = "--generator",
@@ -93,9 +98,10 @@ public final class GenerateCommand implements Runnable {
                 CaseRenderer renderer = CaseRenderer.open(run, file.schedule(), file.weights());
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
             screen.stage("Preparing the masks, with seed " + seed);
-            Optional<MaskFolder> own = masks.map(path -> new MaskFolder(path, labels.mapping()));
+            Optional<MaskFolder> own = masks.map(
+                    path -> new MaskFolder(path, labels.mapping(), run.image().sliceSpacing()));
             List<FurtherCases.Case> planned = own.isPresent()
-                    ? List.copyOf(withOwnMasks(further, own.get()))
+                    ? List.copyOf(withOwnMasks(further, own.get(), screen))
                     : further.withNewMasks(
                             cases.orElse(100),
                             requiredClasses(run),
@@ -104,8 +110,14 @@ public final class GenerateCommand implements Runnable {
             render(further, planned, renderer, samples, screen);
             screen.stage("Writing the data set");
             folder.write(samples, run.with("generator.realMasks", masks.isPresent()), List.of(), appendix(), own);
-            screen.note("The data set is in " + folder.path() + "; to train nnU-Net on it:");
-            screen.note(folder.nnUNet(folder.run()));
+            List<Integer> values = run.image().labels();
+            if (own.isPresent() && Collections.max(values) >= values.size()) {
+                screen.note("The data set is in " + folder.path() + ". It keeps your label values " + values
+                        + "; for nnU-Net, renumber them 0, 1, 2 and so on, also in dataset.json.");
+            } else {
+                screen.note("The data set is in " + folder.path() + "; to train nnU-Net on it:");
+                screen.note(folder.nnUNet(folder.run()));
+            }
         }
     }
 
@@ -136,21 +148,34 @@ public final class GenerateCommand implements Runnable {
         return classes.stream().map(known::get).toList();
     }
 
-    private List<FurtherCases.Case> withOwnMasks(FurtherCases further, MaskFolder folder) {
+    private List<FurtherCases.Case> withOwnMasks(FurtherCases further, MaskFolder folder, Screen screen) {
         RunSettings run = further.file().run();
         List<Path> files = folder.files();
         if (cases.orElse(files.size()) < files.size()) {
             throw new IllegalArgumentException("--cases " + cases.get() + " would leave out some of the " + files.size()
                     + " masks; raise it, or remove files");
         }
-        return new LazyList<>(folder.caseNames(cases.orElse(files.size())).size(), number -> {
-            Path path = files.get(number % files.size());
-            return further.withLabels(
-                    folder.read(
-                            path, run.classTable(), run.dataset(), run.image().sliceSpacing()),
-                    number,
-                    path);
-        });
+        int count = folder.caseNames(cases.orElse(files.size())).size();
+        List<MaskFolder.Fitted> fitted = files.stream()
+                .map(path -> folder.read(path, run.classTable(), run.dataset()))
+                .toList();
+        DoubleSummaryStatistics finer = fitted.stream()
+                .mapToDouble(MaskFolder.Fitted::enlargement)
+                .filter(factor -> factor > NOTABLE_ENLARGEMENT)
+                .summaryStatistics();
+        if (finer.getCount() > 0) {
+            screen.note(String.format(
+                    Locale.ROOT,
+                    "Warning: the generator has a coarser resolution than %d of the %d masks. Their images are enlarged"
+                            + " up to %.1f times, and lack fine detail. For sharp ones, train at the masks' resolution.",
+                    finer.getCount(),
+                    files.size(),
+                    finer.getMax()));
+        }
+        return new LazyList<>(
+                count,
+                number -> further.withLabels(
+                        fitted.get(number % files.size()), number, files.get(number % files.size())));
     }
 
     private static void render(

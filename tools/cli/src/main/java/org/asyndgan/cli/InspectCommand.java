@@ -7,17 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
-import org.asyndgan.generator.algorithm.mask.Anatomy;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Structures;
 import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.ProfileFile;
@@ -25,6 +25,7 @@ import org.asyndgan.protocol.RunSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
         name = "inspect",
         description = {
             "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
-                    + " the train/test split, the sites' profiles and any warnings. Also writes a contact sheet, or with --profile the profile instead.",
+                    + " the train/test split, the sites' profiles, any warnings, and whether new masks can be made. Also writes a contact sheet, or with --profile the profile instead.",
             "The exit code is 1 if the folder is unusable or the sheet cannot be written."
         },
         footer = "  ./asyndgan inspect --data /data/brain")
@@ -98,11 +99,11 @@ public final class InspectCommand implements Callable<Integer> {
         if (!serious.isEmpty()) {
             out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }
-        List<CaseMask> masks = profile == null ? writeSheet(folder, run) : ContactSheet.masks(folder, run);
-        if (PatientMinimum.isMetBy(masks.size())) {
-            out.println(Anatomy.describe(run, masks));
+        if (PatientMinimum.isMetBy(summary.cases(Split.TRAIN))) {
+            MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(), out);
         }
         if (profile == null) {
+            writeSheet(folder, run);
             out.println("Contact sheet, which shows real images: " + sheet);
         } else {
             Structures.requirePublishableNames(folder.sites());
@@ -111,9 +112,20 @@ public final class InspectCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<CaseMask> writeSheet(DatasetFolder folder, RunSettings run) throws IOException {
+    /** The arguments with which {@code train} reads the data as this command has. */
+    private List<String> trainArguments() {
+        List<String> arguments = new ArrayList<>(List.of("train", "--run=first"));
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+            if (!Set.of("--sheet", "--profile", "--withhold-statistics").contains(option.longestName())) {
+                option.originalStringValues().forEach(value -> arguments.add(option.longestName() + "=" + value));
+            }
+        }
+        return arguments;
+    }
+
+    private void writeSheet(DatasetFolder folder, RunSettings run) throws IOException {
         try {
-            return ContactSheet.write(sheet, folder, run);
+            ContactSheet.write(sheet, folder, run);
         } catch (UncheckedIOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE, e.getMessage() + ". Choose another file with --sheet.", e);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.Attack;
@@ -16,8 +17,8 @@ import org.asyndgan.cli.attack.MaskMembership.Candidate;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.generator.algorithm.mask.Anatomy;
-import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.OrganChoice;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -83,8 +84,10 @@ final class LinkageCommand implements Runnable {
             throw new IllegalArgumentException(data + " has " + patients.size() + " patients, but five splits need "
                     + MIN_PATIENTS + "; pass more sites");
         }
-        out.println(patients.size() + " patients. "
-                + Anatomy.describe(run, cases.stream().map(Candidate::mask).toList()));
+        List<CaseMask> masks = cases.stream().map(Candidate::mask).toList();
+        OrganChoice choice =
+                OrganChoice.of(masks, masks.stream().map(CaseMask::fieldOfView).toList(), run, new Seed(run.seed()));
+        out.println(patients.size() + " patients. New masks: " + choice.describe() + ".");
         int[] order = new Seed(run.seed()).permutation(patients.size());
         Map<String, DoubleSummaryStatistics> aucs = new LinkedHashMap<>();
         for (int split = 0; split < SPLITS; split++) {
@@ -93,7 +96,7 @@ final class LinkageCommand implements Runnable {
                     .map(one -> new Candidate(
                             one.patient(), order[patients.indexOf(one.patient())] % SPLITS != heldOut, one.mask()))
                     .toList();
-            for (Attack attack : attack(run, candidates)) {
+            for (Attack attack : attack(run, choice.organs(), candidates)) {
                 aucs.computeIfAbsent(attack.name(), unused -> new DoubleSummaryStatistics())
                         .accept(attack.auc().value());
             }
@@ -109,12 +112,12 @@ final class LinkageCommand implements Runnable {
                 auc.getCount()));
     }
 
-    private List<Attack> attack(RunSettings run, List<Candidate> candidates) {
+    private List<Attack> attack(RunSettings run, Set<Integer> organs, List<Candidate> candidates) {
         List<CaseMask> members = candidates.stream()
                 .filter(Candidate::isMember)
                 .map(Candidate::mask)
                 .toList();
-        var model = new FramedMaskModel(members, run, new Seed(run.seed()));
+        var model = new FramedMaskModel(members, run, organs, new Seed(run.seed()));
         List<CaseMask> published = IntStream.range(0, MASKS_PER_CASE * members.size())
                 .mapToObj(number -> model.sample(number % members.size(), number))
                 .toList();

@@ -30,7 +30,9 @@ import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options and start-up logic shared by {@code demo} and {@code train}. */
 final class LocalOptions {
@@ -70,6 +72,9 @@ final class LocalOptions {
 
     @Mixin
     private final LivePage page = new LivePage();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     private final boolean isDemo;
 
@@ -155,6 +160,15 @@ final class LocalOptions {
             LocalStack.requireOpenFiles(data.sites().size());
             RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs)
                     .require();
+            // The demo's data is known to give good masks, and its generator checks them in any case.
+            if (!isDemo && !run.generator().realMasks()) {
+                screen.stage("Trying new masks");
+                screen.note(MaskRehearsal.beforeTraining(
+                        data.sites(),
+                        run,
+                        local,
+                        command.commandLine().getParseResult().originalArgs()));
+            }
             folder.keep(run, local);
             return data;
         } catch (RuntimeException e) {

@@ -199,7 +199,7 @@ class FieldOfViewTest {
 
         assertThat(pixels(read(folder.resolve("out/labelsTr/scan 7.png"))))
                 .isEqualTo(IntStream.range(0, 101 * 45)
-                        .map(p -> jagged.applyAsInt(p % 101, p / 101))
+                        .map(p -> 255 * jagged.applyAsInt(p % 101, p / 101))
                         .toArray());
         assertThat(read(folder.resolve("out/imagesTr/scan 7_0000.png"))
                         .getBounds()

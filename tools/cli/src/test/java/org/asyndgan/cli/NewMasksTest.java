@@ -29,7 +29,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.report.TestSamples;
-import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.OrganChoice;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -115,22 +115,14 @@ class NewMasksTest {
     }
 
     @Test
-    void vesselsAreConnectedAndHaveTheRealWidth() {
-        Exports exports = export(Phantoms::vessels, 10);
+    void vesselsAreRefused() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<CaseMask> real =
+                Stream.generate(() -> Phantoms.vessels(random)).limit(10).toList();
 
-        ToDoubleFunction<Labels> width = mask -> 2.0 * mask.voxels(1).length / mask.edges(1, 0);
-        double area = median(exports.real, mask -> mask.voxels(1).length);
-        double real = median(exports.real, width);
-        assertThat(exports.made.stream().map(mask -> mask.pieces(1).size()).distinct())
-                .containsExactly(1);
-        assertThat(exports.made.stream().mapToDouble(width).filter(own -> Math.abs(own / real - 1) > 0.2))
-                .as("widths far from %f", real)
-                .isEmpty();
-        assertThat(exports.made.stream()
-                        .mapToInt(mask -> mask.voxels(1).length)
-                        .filter(own -> Math.abs(own / area - 1) > 0.3))
-                .as("areas far from %f", area)
-                .isEmpty();
+        assertThat(OrganChoice.of(real, List.of(), RunSettings.DEFAULT, new Seed(1))
+                        .faults())
+                .isNotEmpty();
     }
 
     private Exports export(Function<SplittableRandom, CaseMask> phantom, int count) {
@@ -156,9 +148,11 @@ class NewMasksTest {
                                         "image.body",
                                         true)
                                 : Map.of());
-        var model = new FramedMaskModel(real, run, new Seed(1));
+        OrganChoice choice =
+                OrganChoice.of(real, real.stream().map(CaseMask::fieldOfView).toList(), run, new Seed(1));
+        assertThat(choice.faults()).isEmpty();
         List<CaseMask> made = IntStream.range(0, NEW)
-                .mapToObj(i -> model.sample(i % count, i))
+                .mapToObj(i -> choice.model().sample(i % count, i))
                 .toList();
         Exports exports = new Exports(written(real, run, "real"), written(made, run, "new"));
         assertThat(exports.made).hasSize(NEW);

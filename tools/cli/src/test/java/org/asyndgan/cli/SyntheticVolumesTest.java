@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,8 @@ import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -227,6 +230,7 @@ class SyntheticVolumesTest {
                 file.origin(),
                 file.styles(),
                 northHasTheCores,
+                file.organs(),
                 file.limits());
 
         var further = new FurtherCases(relabelled, Optional.of(file.style("north")), new Seed(1));
@@ -268,7 +272,10 @@ class SyntheticVolumesTest {
 
         Path out = generate("mine", "--masks=" + folder.resolve("own"), "--style=mercy", "--seed=1");
 
-        assertThat(labelsIn(out)).containsExactly(TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), fine));
+        assertThat(labelsIn(out))
+                .containsExactly(
+                        TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * fine.at(x, y, z)));
+        assertThat(out.resolve("dataset.json")).content().containsPattern(": ?" + LESION + "\\b");
         TrainingSample slice = new SyntheticFolder(out).samples().get(4);
         assertThat(slice.image().at(0)).isEqualTo(-1);
         assertThat(tissueOf(slice)).isBetween(-0.1, 0.6);
@@ -277,6 +284,32 @@ class SyntheticVolumesTest {
                 .content()
                 .contains("the user supplied them", "Body outlines are blends")
                 .doesNotContain("The same holds");
+    }
+
+    @Test
+    void paintsALesionOfOneThinSliceAtFullContrast() throws IOException {
+        // At the run's 3 mm, the nearest slices are 10 and 13.
+        TestVolume.of(
+                        List.of(48, 48, 24),
+                        List.of(2, 2, 1),
+                        (x, y, z) -> x / 8 == 2 && y / 12 == 2 && z == 12 ? LESION : 0)
+                .write(folder.resolve("own/a.nrrd"));
+
+        Path out = folder.resolve("mine");
+        List<String> printed = TinyTraining.printedBy(
+                "generate",
+                "--generator=" + generator,
+                "--out=" + out,
+                "--masks=" + folder.resolve("own"),
+                "--style=mercy",
+                "--seed=1");
+
+        assertThat(printed).anyMatch(line -> line.contains("enlarged up to 3.0 times"));
+        float[][] image = Slices.read(List.of(out.resolve("imagesTr/a_0000.nii.gz")), Optional.of(Plane.AXIAL))
+                .channels()
+                .get(0);
+        List<Float> column = Stream.of(image).map(slice -> slice[30 * 48 + 20]).toList();
+        assertThat(column.indexOf(Collections.max(column))).isEqualTo(12);
     }
 
     @Test

@@ -124,11 +124,11 @@ class VolumesTest {
         }
         String sheet = "--sheet=" + folder.resolve("sheet.png");
 
-        assertThat(inspect()).contains("Organs in new masks: liver;");
         assertThat(succeed("inspect", "--data=" + data, sheet, "--generator-organs=0"))
-                .contains("Organs in new masks: none; placed one by one: liver");
+                .contains("New masks: class liver as a lesion");
         assertThat(succeed("inspect", "--data=" + data, sheet, "--generator-organs=1"))
-                .contains("Organs in new masks: liver;");
+                .as("the atlas of equal masks only repeats them")
+                .contains("would stop", "the organs that --generator-organs names");
         assertThat(refusal("inspect", "--data=" + data, sheet, "--generator-organs=7"))
                 .contains("generator.organs has the value 7");
     }

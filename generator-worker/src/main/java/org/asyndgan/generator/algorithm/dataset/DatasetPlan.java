@@ -34,10 +34,7 @@ public record DatasetPlan(
         MaskLibrary library = new MaskLibrary(run);
         Map<SiteId, Integer> images = new TreeMap<>();
         sites.forEach((site, shared) -> {
-            for (int offset = 0; offset < shared.size(); offset++) {
-                library.add(shared.get(offset), offset);
-            }
-            library.freeze(site, shared.size());
+            library.addAll(site, shared);
             images.put(site, shared.size() / run.image().views());
         });
         return new DatasetPlanner(run, library, MaskProgress.NONE)

@@ -8,13 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
-import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.generator.algorithm.shape.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.OrganChoice;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -31,10 +33,10 @@ import org.asyndgan.protocol.SiteId;
  */
 public final class DatasetPlanner {
 
-    private static final String ADVICE =
-            "With `./asyndgan inspect`, look for wrong labels and for classes that are wrongly taken for organs"
-                    + " (--generator-organs). Crop scans that cover different organs to a common part. Or add patients"
-                    + " with similar anatomy, or start a new run with --generator-real-masks if the real masks may be published.";
+    static final int REPORTED_FAULTS = 3;
+
+    private static final String PLAN_AGAIN =
+            "repeat your `./asyndgan plan` command with a new --run and --generator-real-masks";
 
     private static final Set<ErrorCode> REFUSALS =
             Set.of(ErrorCode.TOO_FEW_MASK_PATIENTS, ErrorCode.CLASS_LOST, ErrorCode.MASKS_UNLIKE_REAL);
@@ -65,7 +67,10 @@ public final class DatasetPlanner {
                 List.of(sorted, sorted.keySet().stream().map(library::frozenAt).toList());
         if (!input.equals(latestInput)) {
             Layout layout = layout(sorted);
-            latestOrNull = run.generator().realMasks() ? withRealMasks(layout) : withNewMasks(layout);
+            latestOrNull = run.generator().realMasks()
+                    ? unchecked(
+                            layout, i -> layout.templates().mask(layout.chosen().get(i)))
+                    : withNewMasks(layout);
             latestInput = input;
         }
         return latestOrNull;
@@ -86,11 +91,18 @@ public final class DatasetPlanner {
             if (!REFUSALS.contains(e.code())) {
                 throw e;
             }
-            FramedMaskModel model = model(layout);
-            List<Integer> chosen = layout.chosen();
-            List<CaseMask> unchecked = new LazyList<>(chosen.size(), i -> model.sample(chosen.get(i), i));
-            return planOf(layout, unchecked, List.of(), Optional.empty());
+            var model = new FramedMaskModel(reporting(layout), sizes(layout), run, Set.of(), seed());
+            return unchecked(layout, i -> model.sample(layout.chosen().get(i), i));
         }
+    }
+
+    /**
+     * Chooses the organs and judges a few masks as {@link #plan} does, and fails alike, but makes no data set.
+     *
+     * @param remedy how to start the run with real masks instead, as an imperative phrase
+     */
+    public OrganChoice rehearse(Map<SiteId, Double> shares, String remedy) {
+        return choose(layout(new TreeMap<>(shares)), remedy);
     }
 
     /** Counts the patients and classes of these sites as {@link #plan} does, and fails alike, but makes no masks. */
@@ -114,29 +126,48 @@ public final class DatasetPlanner {
         }
     }
 
-    private DatasetPlan withRealMasks(Layout layout) {
+    private DatasetPlan unchecked(Layout layout, IntFunction<CaseMask> mask) {
         List<Integer> chosen = layout.chosen();
-        List<CaseMask> masks =
-                new LazyList<>(chosen.size(), i -> layout.templates().mask(chosen.get(i)));
+        List<CheckedMasks.Mask> masks =
+                new LazyList<>(chosen.size(), i -> new CheckedMasks.Mask(mask.apply(i), chosen.get(i)));
         return planOf(layout, masks, List.of(), Optional.empty());
     }
 
     private DatasetPlan withNewMasks(Layout layout) {
-        RealMasks real = layout.real();
-        real.requireEnoughPatients(run);
-        made = 0;
-        List<Integer> all = indices(real.all());
-        requireEveryClass(layout, all);
-        MaskLimits limits = MaskLimits.of(reporting(layout), run.image().body());
-        var checked = new CheckedMasks(run, layout.templates(), limits, model(layout)::sample, real::siteOf);
-        List<CaseMask> masks = checked.sample(layout.chosen(), all, library::keep, this::report, ADVICE);
-        List<MaskComparison.Row> comparison =
-                checked.comparison(k -> PatientMinimum.isMetBy(real.patients().get(k)));
-        return planOf(layout, masks, comparison, Optional.of(limits));
+        OrganChoice choice = choose(layout, PLAN_AGAIN);
+        var checked = new CheckedMasks(run, layout.templates(), choice.check(), choice.model()::sample);
+        List<CheckedMasks.Mask> masks = checked.sample(
+                layout.chosen(), indices(layout.real().all()), library::keep, this::report, advice(PLAN_AGAIN));
+        return planOf(layout, masks, checked.comparison(choice), Optional.of(choice.limits()));
     }
 
-    private void requireEveryClass(Layout layout, List<Integer> all) {
-        BitSet lost = layout.templates().classesOf(all);
+    private OrganChoice choose(Layout layout, String remedy) {
+        layout.real().requireEnoughPatients(run);
+        requireEveryClass(layout);
+        made = 0;
+        OrganChoice choice = OrganChoice.of(reporting(layout), sizes(layout), run, seed());
+        if (!choice.faults().isEmpty()) {
+            String sorting = run.organClasses().isPresent()
+                    ? "the organs that --generator-organs names"
+                    : "the best choice of organs";
+            String faults = choice.faults().stream().limit(REPORTED_FAULTS).collect(Collectors.joining("; "));
+            throw new CodedException(
+                    ErrorCode.MASKS_UNLIKE_REAL,
+                    "No plausible new masks can be made for these labels: with " + sorting + ", " + faults + ". "
+                            + advice(remedy));
+        }
+        return choice;
+    }
+
+    private static String advice(String remedy) {
+        return "To generate images for the real masks instead, as the AsynDGAN paper does, " + remedy
+                + ". That data set discloses the training patients' masks: anyone with a patient's scan can tell"
+                + " that they took part, and shapes such as teeth or vessels can identify a person. In a federation,"
+                + " each site must allow it in its policy (generator.realMasks).";
+    }
+
+    private void requireEveryClass(Layout layout) {
+        BitSet lost = layout.templates().classesOf(indices(layout.real().all()));
         lost.andNot(layout.templates().classesOf(layout.chosen()));
         lost.clear(0, run.classLayout().firstLabelled());
         if (!lost.isEmpty()) {
@@ -148,15 +179,14 @@ public final class DatasetPlanner {
         }
     }
 
-    private FramedMaskModel model(Layout layout) {
-        List<FieldOfView> sizes = layout.real().bySite().keySet().stream()
+    private List<FieldOfView> sizes(Layout layout) {
+        return layout.real().bySite().keySet().stream()
                 .flatMap(site -> library.sizesByPatient(site).stream())
                 .toList();
-        return new FramedMaskModel(
-                reporting(layout),
-                sizes,
-                run,
-                new Seed(run.seed()).at("release").at("masks"));
+    }
+
+    private Seed seed() {
+        return new Seed(run.seed()).at("release").at("masks");
     }
 
     /** A view of the real cases that shows that work goes on while they are analysed. */
@@ -175,12 +205,18 @@ public final class DatasetPlanner {
 
     /** Gives each mask a random orientation and its style. */
     private DatasetPlan planOf(
-            Layout layout, List<CaseMask> masks, List<MaskComparison.Row> comparison, Optional<MaskLimits> limits) {
+            Layout layout,
+            List<CheckedMasks.Mask> masks,
+            List<MaskComparison.Row> comparison,
+            Optional<MaskLimits> limits) {
         Seed flips = new Seed(run.seed()).at("mask").at("flip");
-        List<SiteId> styles = layout.styles();
+
         List<DatasetPlan.Case> cases = new LazyList<>(masks.size(), i -> {
             Dihedral flip = run.image().symmetry().sample(flips.at(i).random());
-            return new DatasetPlan.Case(masks.get(i).flipped(flip), styles.get(i));
+            CheckedMasks.Mask mask = masks.get(i);
+            return new DatasetPlan.Case(
+                    mask.labels().flipped(flip),
+                    style(mask.template(), layout.owners().get(i), layout.real()));
         });
         return new DatasetPlan(
                 cases,
@@ -190,21 +226,21 @@ public final class DatasetPlanner {
                 layout.real().warnings());
     }
 
-    /** Divides the templates and the styles of the cases among the sites in proportion to π_j. */
+    /** Divides the cases among the sites in proportion to π_j. */
     private Layout layout(Map<SiteId, Double> shares) {
         RealMasks real = RealMasks.of(run, library, shares.keySet());
         Templates templates = new Templates(real.all());
         List<Integer> chosen = new ArrayList<>();
-        List<SiteId> styles = new ArrayList<>();
+        List<SiteId> owners = new ArrayList<>();
         quotas(shares, real).forEach((site, quota) -> {
             chosen.addAll(templates.choose(
                     candidates(site, real),
                     quota,
                     new Seed(run.seed()).at("mask").at(site.slug())));
-            styles.addAll(Collections.nCopies(quota, style(site, real)));
+            owners.addAll(Collections.nCopies(quota, site));
         });
-        int body = run.classLayout().firstLabelled() - 1;
-        return new Layout(real, templates, templates.withEveryClass(chosen, indices(real.all()), body), styles);
+
+        return new Layout(real, templates, templates.withEveryClass(chosen, indices(real.all())), owners);
     }
 
     private static List<Integer> indices(List<CaseMask> cases) {
@@ -230,9 +266,10 @@ public final class DatasetPlanner {
      * A mask keeps its own site's style, because a site's denoiser has seen no other site's masks, and generates poor
      * images for them. Borrowed masks get the borrower's style, unless that needs bodies and they have none.
      */
-    private SiteId style(SiteId site, RealMasks real) {
-        SiteId source = sources(site, real).get(0);
-        return library.hasBodies(site) && !library.hasBodies(source) ? source : site;
+    private SiteId style(int template, SiteId owner, RealMasks real) {
+        SiteId source = real.siteOf(template);
+        boolean fitsOwner = library.hasBodies(source) || !library.hasBodies(owner);
+        return real.borrowers().contains(owner) && fitsOwner ? owner : source;
     }
 
     /** The number of cases of each site. */
@@ -257,6 +294,6 @@ public final class DatasetPlanner {
                 .orElseThrow();
     }
 
-    /** The template, as an index into all real cases, and the style of each synthetic case. */
-    private record Layout(RealMasks real, Templates templates, List<Integer> chosen, List<SiteId> styles) {}
+    /** The template, as an index into all real cases, of each synthetic case, and the site to whose quota it counts. */
+    private record Layout(RealMasks real, Templates templates, List<Integer> chosen, List<SiteId> owners) {}
 }

@@ -4,22 +4,22 @@ import java.nio.file.Path;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.Style;
-import org.asyndgan.generator.algorithm.mask.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.MaskCheck;
+import org.asyndgan.imaging.dataset.MaskFolder;
 import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
 
 /**
  * Chooses the masks and styles of cases that are generated after a run.
@@ -38,7 +38,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     private static final double MIN_COVERAGE = 0.8;
 
     /**
-     * Returns cases with new masks, which have passed the same checks as those of the run's data set.
+     * Returns cases with new masks, which are within the same limits as those of the run's data set.
      *
      * @param required classes, among the run's with the body, that every case must contain
      * @throws IllegalArgumentException if no example has these classes
@@ -57,15 +57,15 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
                     + required.stream().map(run::className).toList() + " in this style; supply them with --masks");
         }
         Templates templates = new Templates(file.masks());
-        List<Integer> chosen = templates.withEveryClass(
-                templates.choose(candidates, count, seed.at("templates")),
-                candidates,
-                run.classLayout().firstLabelled() - 1);
-        var model = new FramedMaskModel(file.masks(), run, seed.at("masks"));
-        IntFunction<SiteId> siteOf = example -> file.examples().get(example).style();
-        List<CaseMask> masks = new CheckedMasks(run, templates, limits, model::sample, siteOf)
-                .sample(chosen, candidates, mask -> () -> mask, progress, ADVICE);
-        return new LazyList<>(count, i -> new Case(masks.get(i), styleOf(chosen.get(i))));
+        List<Integer> chosen =
+                templates.withEveryClass(templates.choose(candidates, count, seed.at("templates")), candidates);
+        var model = new FramedMaskModel(file.masks(), run, Set.copyOf(file.organs()), seed.at("masks"));
+        // The examples are no patients, so a mask may come near them.
+        var check = new MaskCheck(run, file.masks(), List.of(), limits);
+        return new CheckedMasks(run, templates, check, model::sample)
+                .sample(chosen, candidates, mask -> () -> mask, progress, ADVICE).stream()
+                        .map(mask -> new Case(mask.labels(), styleOf(mask.template())))
+                        .toList();
     }
 
     /**
@@ -94,11 +94,11 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     /**
      * Returns a case with a user's labels. If its style needs a body, it gets that of an example.
      *
-     * @param labels at the run's scale, without the body class
      * @throws CodedException ADG-716 if the mask is far shorter or longer than the examples, or no body contains the labels
      */
-    public Case withLabels(CaseMask labels, int number, Path source) {
-        requireUsualDepth(labels, source);
+    public Case withLabels(MaskFolder.Fitted own, int number, Path source) {
+        requireUsualDepth(own, source);
+        CaseMask labels = own.labels();
         int[] order = seed.at("example").at(number).permutation(file.examples().size());
         Style chosen = styleOf(order[0]);
         if (!chosen.hasBodies()) {
@@ -109,7 +109,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
                 .filter(mask -> mask.contains(BodyMask.BODY))
                 .limit(SEARCHED_BODIES)
                 .toList();
-        CaseMask body = bodyAround(labels, candidates)
+        CaseMask body = bodyAround(own, candidates)
                 .orElseThrow(() -> new CodedException(
                         ErrorCode.MASK_MISFIT,
                         "The labels of " + source
@@ -127,7 +127,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     }
 
     /** Finds a wrong slice spacing, such as that of a file that was saved with an identity matrix. */
-    private void requireUsualDepth(CaseMask labels, Path source) {
+    private void requireUsualDepth(MaskFolder.Fitted labels, Path source) {
         IntSummaryStatistics usual = file.examples().stream()
                 .mapToInt(example -> example.slices().size())
                 .summaryStatistics();
@@ -143,12 +143,12 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         }
     }
 
-    private static Optional<CaseMask> bodyAround(CaseMask labels, List<CaseMask> candidates) {
+    private static Optional<CaseMask> bodyAround(MaskFolder.Fitted own, List<CaseMask> candidates) {
         Optional<CaseMask> best = Optional.empty();
         double highest = MIN_COVERAGE;
         for (int i = 0; i < candidates.size() && highest < GOOD_COVERAGE; i++) {
-            CaseMask body = centred(BodyMask.continued(candidates.get(i)), labels.depth());
-            double coverage = coverage(labels, body);
+            CaseMask body = centred(BodyMask.continued(candidates.get(i)), own);
+            double coverage = coverage(own.labels(), body);
             if (coverage > highest) {
                 best = Optional.of(body);
                 highest = coverage;
@@ -157,11 +157,12 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         return best;
     }
 
-    /** Cuts a volume to this depth, or repeats its first and last slices. */
-    private static CaseMask centred(CaseMask mask, int depth) {
-        int first = (mask.depth() - depth) / 2;
-        return new CaseMask(
-                new LazyList<>(depth, z -> mask.packed().get(Math.max(0, Math.min(mask.depth() - 1, first + z)))));
+    /** Cuts a volume to the depth of a user's mask, or repeats its first and last slices. */
+    private static CaseMask centred(CaseMask mask, MaskFolder.Fitted own) {
+        int first = (mask.depth() - own.depth()) / 2;
+        return new CaseMask(own.places().stream()
+                .map(z -> mask.packed().get(Math.max(0, Math.min(mask.depth() - 1, first + z))))
+                .toList());
     }
 
     private static double coverage(CaseMask labels, CaseMask body) {

@@ -38,6 +38,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
  * @param schedule the noise levels at which the draft network has learnt, if there is one
  * @param origin that of the run's data set
  * @param examples new masks, from which further ones are built
+ * @param organs the classes that the examples have as organs
  * @param limits those of the real masks, which further ones must pass; empty if the run could make no good new masks
  */
 public record GeneratorFile(
@@ -48,6 +49,7 @@ public record GeneratorFile(
         SampleOrigin origin,
         List<Style> styles,
         List<Example> examples,
+        List<Integer> organs,
         Optional<MaskLimits> limits) {
 
     /** The file's name in the results folder of its run. */
@@ -81,6 +83,7 @@ public record GeneratorFile(
                     contents.toOrigin(),
                     contents.styles(),
                     examples,
+                    contents.organs(),
                     Optional.ofNullable(contents.limitsOrNull()));
         } catch (IOException | IllegalArgumentException | SnapshotException e) {
             throw new CodedException(
@@ -109,6 +112,7 @@ public record GeneratorFile(
                         origin.initialWeights().orElse(null),
                         origin.withdrawals(),
                         origin.denoisers(),
+                        organs,
                         limits.orElse(null))));
         for (int i = 0; i < examples.size(); i++) {
             metadata.put(EXAMPLE + i, StateJson.write(examples.get(i)));
@@ -162,6 +166,7 @@ public record GeneratorFile(
             WeightsOrigin initialWeightsOrNull,
             List<Withdrawal> withdrawals,
             int denoisers,
+            List<Integer> organs,
             MaskLimits limitsOrNull) {
 
         SampleOrigin toOrigin() {

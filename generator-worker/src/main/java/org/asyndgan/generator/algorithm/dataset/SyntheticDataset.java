@@ -14,6 +14,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunSettings;
@@ -113,6 +114,10 @@ public final class SyntheticDataset {
                         .map(generator::style)
                         .toList(),
                 examples,
+                source.comparison().rows().stream()
+                        .filter(MaskComparison.Row::isOrgan)
+                        .map(MaskComparison.Row::classIndex)
+                        .toList(),
                 source.limits());
     }
 

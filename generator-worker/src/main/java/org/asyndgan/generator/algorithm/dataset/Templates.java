@@ -77,10 +77,8 @@ final class Templates {
     /**
      * Returns the chosen cases, of which a few are replaced if a rare class would otherwise be missing. A class can
      * still be missing if there are very few cases.
-     *
-     * @param bodyClass a class that a replacement must share with the case that it replaces; 0 for none
      */
-    List<Integer> withEveryClass(List<Integer> chosen, List<Integer> candidates, int bodyClass) {
+    List<Integer> withEveryClass(List<Integer> chosen, List<Integer> candidates) {
         List<Integer> result = new ArrayList<>(chosen);
         BitSet covered = classesOf(result);
         for (int candidate : candidates) {
@@ -88,8 +86,6 @@ final class Templates {
                 continue;
             }
             IntStream.range(0, result.size())
-                    .filter(at -> classes(result.get(at)).get(bodyClass)
-                            == classes(candidate).get(bodyClass))
                     .filter(at -> classes(result.get(at)).stream()
                             .allMatch(k -> has(k).test(candidate)
                                     || result.stream().filter(has(k)).limit(2).count() > 1))

@@ -98,6 +98,14 @@ public final class MaskLibrary {
         site.end = offset + 1;
     }
 
+    /** Adds and freezes all masks of a site, for a run without a broker. */
+    public void addAll(SiteId site, List<SharedMask> masks) {
+        for (int offset = 0; offset < masks.size(); offset++) {
+            add(masks.get(offset), offset);
+        }
+        freeze(site, masks.size());
+    }
+
     private SiteMasks of(SiteId site) {
         return sites.computeIfAbsent(site, first -> new SiteMasks());
     }

@@ -1,7 +1,6 @@
 /**
- * The sites' masks, and new masks for the synthetic data set.
+ * The sites' masks.
  *
- * <p>{@code MaskLibrary} stores the masks that the sites have shared. {@code MaskModel} generates new ones from them.
- * Axes are ordered slice, row, column; a picture is a volume with one slice.
+ * <p>{@code MaskLibrary} stores the masks that the sites have shared, and selects those of each batch.
  */
 package org.asyndgan.generator.algorithm.mask;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.PatientCount;
@@ -26,6 +27,8 @@ class DatasetPlanTest {
     private static final LabelMap MASK = LabelMap.generate(4, 4, 2, p -> p % 2);
     private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
             "image.plane", "AXIAL", "image.spacing", 1.0, "image.sliceSpacing", 2.0, "generator.realMasks", true));
+    private static final RunSettings PICTURES = RunSettings.DEFAULT.with(
+            Map.of("image.size", 64, "image.labels", List.of(0, 1, 2), "image.symmetry", "NONE"));
 
     @Test
     void givesEachSiteItsShareOfSlicesWhateverItsDepthAndSpacing() {
@@ -51,6 +54,43 @@ class DatasetPlanTest {
         DatasetPlan plan = DatasetPlan.of(RUN.with("image.size", 1024), Map.of(MERCY, volumes(MERCY, 1, 128, 1000)));
 
         assertThat(plan.masks()).map(CaseMask::depth).containsExactly(128, 128, 128, 128);
+    }
+
+    @Test
+    void copiesNoneOfFivePatients() {
+        List<SharedMask> real = organs(MERCY, 5, 0);
+
+        DatasetPlan plan = DatasetPlan.of(PICTURES.with("generator.samples", 40), Map.of(MERCY, real));
+
+        assertThat(plan.masks()).allSatisfy(mask -> assertThat(real)
+                .allMatch(patient -> patient.labels().dice(mask.slice(0)) < 0.95));
+    }
+
+    /** The sample of templates misses the rare class, so one is replaced. */
+    @Test
+    void givesARareClassTheStyleOfTheSiteThatHasIt() {
+        RunSettings run = PICTURES.with(Map.of("generator.samples", 4, "generator.realMasks", true));
+
+        DatasetPlan plan = DatasetPlan.of(run, Map.of(MERCY, organs(MERCY, 20, 0), NORTH, organs(NORTH, 20, 1)));
+
+        assertThat(plan.cases())
+                .filteredOn(one -> one.mask().contains(2))
+                .map(DatasetPlan.Case::style)
+                .containsExactly(NORTH);
+    }
+
+    /** Lobed organs of varying position and size, of which the first few have a lesion. */
+    private static List<SharedMask> organs(SiteId site, int count, int lesions) {
+        return new LazyList<>(count, i -> {
+            double[] random = new Seed(i).random().doubles(5, -1, 1).toArray();
+            return new SharedMask(site, "m" + i, LabelMap.generate(64, 64, 3, p -> {
+                int row = p / 64;
+                double y = (row - 32 + 6 * random[0]) / (17 + 3 * random[1]);
+                double x = (p % 64 - 32 + 6 * random[2]) / (11 + 2 * random[3]);
+                double radius = Math.hypot(y, x) + 0.1 * Math.cos(3 * Math.atan2(y, x) + 3 * random[4]);
+                return i < lesions && radius < 0.3 ? 2 : radius < 1 ? 1 : 0;
+            }));
+        });
     }
 
     private static List<SharedMask> volumes(SiteId site, int count, int depth, double spacing) {

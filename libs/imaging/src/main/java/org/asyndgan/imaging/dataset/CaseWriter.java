@@ -38,14 +38,19 @@ public record CaseWriter(Path folder, String suffix) {
 
     /** Writes an 8-bit picture from [C, H, W] in [-1, 1]: RGB in one file, and otherwise one file per channel. */
     public void picture(String name, FloatTensor image, LabelMap labels, boolean isRgb) {
+        picture(name, image, values(labels.size(), labels::at), isRgb);
+    }
+
+    /** Writes a picture with these label values, row by row. */
+    void picture(String name, FloatTensor image, int[] labels, boolean isRgb) {
         Path label = newLabel(name, PNG);
         int bands = isRgb ? 3 : 1;
         for (int c = 0; c < image.dim(0); c += bands) {
             byte[] pixels = EightBit.encode(image.rows(c, c + bands));
             int[] values = values(pixels.length, p -> Byte.toUnsignedInt(pixels[p]));
-            PngFile.write(image(name, c, PNG), values, bands, labels.height(), labels.width(), false);
+            PngFile.write(image(name, c, PNG), values, bands, image.dim(1), image.dim(2), false);
         }
-        PngFile.write(label, values(labels.size(), labels::at), 1, labels.height(), labels.width(), false);
+        PngFile.write(label, labels, 1, image.dim(1), image.dim(2));
     }
 
     /**

@@ -33,9 +33,15 @@ public final class MaskFolder {
     private final List<Path> files;
     private final LabelMapping mapping;
     private final LabelReader pictures;
+    private final double sliceSpacing;
 
-    /** Lists the files; fails with ADG-201 if the folder cannot be read, or ADG-716 if it has no masks. */
-    public MaskFolder(Path folder, LabelMapping mapping) {
+    /**
+     * Lists the files; fails with ADG-201 if the folder cannot be read, or ADG-716 if it has no masks.
+     *
+     * @param sliceSpacing the run's, in mm; 0 keeps each file's slices
+     */
+    public MaskFolder(Path folder, LabelMapping mapping, double sliceSpacing) {
+        this.sliceSpacing = sliceSpacing;
         this.files = Listing.all(folder).stream()
                 .filter(entry -> ScanFiles.baseName(entry).isPresent())
                 .toList();
@@ -78,18 +84,21 @@ public final class MaskFolder {
     /**
      * Resamples all of a file to the run's grid, and centres it there. The result has no body class.
      *
-     * @param sliceSpacing in mm; 0 keeps the file's slices
      * @throws org.asyndgan.base.CodedException ADG-207 for an unknown label value, ADG-716 if the geometry does not fit or labels would be lost
      */
-    public CaseMask read(Path file, ClassTable classes, DatasetSettings run, double sliceSpacing) {
+    public Fitted read(Path file, ClassTable classes, DatasetSettings run) {
         if (SiteFolder.isImage(file) == run.hasVolumes()) {
             String kind = run.hasVolumes() ? "volumes" : "pictures";
             throw misfit(file, "cannot be used, because the generator makes " + kind + ". Save the masks as " + kind);
         }
         if (!run.hasVolumes()) {
             LabelMap labels = picture(file, classes);
-            return fitted(
+            CaseMask mask = fitted(
                     file, labels, List.of(labels), run.scaled(labels.height(), labels.width(), 1, 1), run.imageSize());
+            return new Fitted(
+                    mask,
+                    List.of(0),
+                    (double) labels.width() / mask.fieldOfView().width());
         }
         Slices grid = Slices.read(List.of(file), Optional.of(run.plane()));
         double ratio = sliceSpacing > 0 && grid.count() > 1 ? grid.sliceSpacing() / sliceSpacing : 1;
@@ -100,13 +109,21 @@ public final class MaskFolder {
                             + ". Correct its spacing");
         }
         LabelMap labels = volume(file, grid, classes);
-        List<LabelMap> slices = new LazyList<>(grid.count(), z -> labels.slice(z, grid.height()));
-        return fitted(
-                file,
-                labels,
-                sliceSpacing > 0 ? Resize.slices(slices, grid.sliceSpacing(), sliceSpacing) : slices,
-                run.scaled(grid.height(), grid.width(), grid.rowSpacing(), grid.columnSpacing()),
-                run.imageSize());
+        GeneratedSlices generated = generated(grid, labels);
+        List<LabelMap> slices = new LazyList<>(
+                generated.sources().size(),
+                i -> labels.slice(generated.sources().get(i), grid.height()));
+        Resize scaled = run.scaled(grid.height(), grid.width(), grid.rowSpacing(), grid.columnSpacing());
+        CaseMask mask = fitted(file, labels, slices, scaled, run.imageSize());
+        double inPlane = Math.max(
+                (double) grid.width() / mask.fieldOfView().width(),
+                (double) grid.height() / mask.fieldOfView().height());
+        return new Fitted(mask, generated.places(), Math.max(inPlane, 1 / ratio));
+    }
+
+    private GeneratedSlices generated(Slices grid, LabelMap labels) {
+        return GeneratedSlices.of(
+                new LazyList<>(grid.count(), z -> labels.slice(z, grid.height())), grid.sliceSpacing(), sliceSpacing);
     }
 
     private LabelMap picture(Path file, ClassTable classes) {
@@ -142,7 +159,7 @@ public final class MaskFolder {
     }
 
     /**
-     * Writes a case with the size, orientation and position of a file, and with its labels as class indices, pixel for pixel.
+     * Writes a case with the size, orientation and position of a file, and with its label values, pixel for pixel.
      *
      * @param images the slices that were generated for the result of {@link #read}, each [C, H, W] without padding
      */
@@ -156,15 +173,21 @@ public final class MaskFolder {
             throws IOException {
         if (!run.hasVolumes()) {
             LabelMap labels = picture(file, classes);
-            writer.picture(name, new Resize(labels.height(), labels.width()).of(images.get(0)), labels, run.isRgb());
+            writer.picture(
+                    name,
+                    new Resize(labels.height(), labels.width()).of(images.get(0)),
+                    classes.valuesOf(labels),
+                    run.isRgb());
             return;
         }
         Slices grid = Slices.read(List.of(file), Optional.of(run.plane()));
         Resize size = new Resize(grid.height(), grid.width());
+        LabelMap labels = volume(file, grid, classes);
+        GeneratedSlices generated = generated(grid, labels);
         int area = grid.height() * grid.width();
         Map<Integer, float[][]> channels = new TreeMap<>();
         for (int z = 0; z < grid.count(); z++) {
-            FloatTensor image = size.of(slice(images, z, grid.count()));
+            FloatTensor image = size.of(generated.image(images, z));
             for (int c = 0; c < image.dim(0); c++) {
                 float[] voxels = new float[area];
                 for (int p = 0; p < area; p++) {
@@ -173,22 +196,24 @@ public final class MaskFolder {
                 channels.computeIfAbsent(c, first -> new float[grid.count()][])[z] = voxels;
             }
         }
-        writer.volume(name, grid, channels, volume(file, grid, classes)::at);
-    }
-
-    /** Slice z of {@code count}: one that was generated for its labels if there is one, and otherwise interpolated. */
-    private static FloatTensor slice(List<FloatTensor> images, int z, int count) {
-        double centre = (z + 0.5) * images.size() / count;
-        if (images.size() >= count) {
-            return images.get((int) centre);
-        }
-        double position = Math.max(0, Math.min(images.size() - 1, centre - 0.5));
-        int below = (int) position;
-        return images.get(below).times(1 - (position - below)).plus(position - below, images.get((int)
-                Math.ceil(position)));
+        writer.volume(name, grid, channels, p -> classes.values().get(labels.at(p)));
     }
 
     private static DatasetException misfit(Path path, String problem) {
         return new DatasetException(ErrorCode.MASK_MISFIT, path + " " + problem + ".");
+    }
+
+    /**
+     * A file's labels at the run's scale.
+     *
+     * @param places for each slice, its index at the run's slice spacing. An index repeats where a thin structure needs a slice of its own
+     * @param enlargement the largest factor, along any axis, by which the image must be enlarged to the file's grid
+     */
+    public record Fitted(CaseMask labels, List<Integer> places, double enlargement) {
+
+        /** The number of slices at the run's spacing. */
+        public int depth() {
+            return places.get(places.size() - 1) + 1;
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.imaging.mask;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntFunction;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -26,22 +27,35 @@ public record MaskComparison(List<Row> rows, boolean areCombined) {
                 + " | thickness in pixels |\n" + "| --- ".repeat(6) + "|\n");
         for (Row row : rows) {
             table.append(row.real.line(className.apply(row.classIndex), "real"));
-            table.append(row.generated.line(className.apply(row.classIndex), "new"));
+            table.append(row.generated.line(className.apply(row.classIndex), row.origin()));
         }
         return rows.isEmpty() ? "" : table.toString();
     }
 
-    static BigDecimal twoDigits(double value) {
+    private static BigDecimal twoDigits(double value) {
         return BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros();
     }
 
-    /** One class in the real and in the new masks. */
-    public record Row(int classIndex, Summary real, Summary generated) {
-
+    /**
+     * One class in the real and in the new masks.
+     *
+     * @param isOrgan whether it comes from the atlas; otherwise it is placed as a lesion
+     * @param score the distance of new masks from the nearest real one, over that of real masks; 0 for the body, which has none
+     */
+    public record Row(int classIndex, Summary real, Summary generated, boolean isOrgan, double score) {
         public Row {
+            if (!Double.isFinite(score) || score < 0) {
+                throw new IllegalArgumentException("A mask score must be finite and at least 0, but is " + score);
+            }
             if (classIndex < 1 || classIndex >= LabelMap.MAX_CLASSES) {
                 throw new IllegalArgumentException(classIndex + " is not the index of a foreground class");
             }
+        }
+
+        private String origin() {
+            return score == 0
+                    ? "new"
+                    : String.format(Locale.ROOT, "new, as %s, score %.2f", isOrgan ? "an organ" : "a lesion", score);
         }
     }
 

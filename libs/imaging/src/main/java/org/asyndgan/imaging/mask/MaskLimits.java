@@ -3,7 +3,6 @@ package org.asyndgan.imaging.mask;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,12 +61,12 @@ public record MaskLimits(List<OfClass> classes) {
      * @param template the case that the mask follows. The mask must have the same classes, and may have as unusual a
      *     number of pieces
      */
-    public List<Fault> faults(MaskMeasures mask, MaskMeasures template, IntFunction<String> className) {
-        List<Fault> faults = new ArrayList<>();
+    public List<String> faults(MaskMeasures mask, MaskMeasures template, IntFunction<String> className) {
+        List<String> faults = new ArrayList<>();
         for (int k = 1; k < mask.classes(); k++) {
             if (mask.has(k) != template.has(k)) {
                 String what = mask.has(k) ? " occurs where it should not" : " is missing";
-                faults.add(new Fault(className.apply(k) + what, ""));
+                faults.add(className.apply(k) + what);
             }
         }
         for (OfClass limits : classes) {
@@ -79,14 +78,6 @@ public record MaskLimits(List<OfClass> classes) {
         return faults;
     }
 
-    /**
-     * One way in which a mask differs from the real ones.
-     *
-     * @param kind such as "liver has an unusual volume"
-     * @param example the measured value and its limits; may be empty
-     */
-    public record Fault(String kind, String example) {}
-
     /** A closed interval. */
     public record Range(double min, double max) {
 
@@ -94,10 +85,9 @@ public record MaskLimits(List<OfClass> classes) {
             return new Range(Math.min(min, value), Math.max(max, value));
         }
 
-        private void check(double value, String kind, String format, List<Fault> faults) {
+        private void check(double value, String fault, List<String> faults) {
             if (value < min || value > max) {
-                String example = format + ", where " + format + " to " + format + " are allowed";
-                faults.add(new Fault(kind, String.format(Locale.ROOT, example, value, min, max)));
+                faults.add(fault);
             }
         }
     }
@@ -116,31 +106,27 @@ public record MaskLimits(List<OfClass> classes) {
             List<Integer> neverTouched,
             List<Integer> alwaysTouched) {
 
-        private void addShapeFaults(MaskMeasures mask, MaskMeasures template, String name, List<Fault> faults) {
-            volume.check((double) mask.volume(index), name + " has an unusual number of voxels", "%.0f", faults);
-            thickness.check(mask.thickness(index), name + " has an unusual thickness in pixels", "%.1f", faults);
+        private void addShapeFaults(MaskMeasures mask, MaskMeasures template, String name, List<String> faults) {
+            volume.check((double) mask.volume(index), name + " has an unusual number of voxels", faults);
+            thickness.check(mask.thickness(index), name + " has an unusual thickness", faults);
             Range allowed = template.has(index)
                     ? pieces.including((double) template.pieces(index).count())
                     : pieces;
             new Range(Math.ceil(allowed.min / MARGIN), Math.floor(allowed.max * MARGIN))
-                    .check(
-                            (double) mask.pieces(index).count(),
-                            name + " has an unusual number of pieces",
-                            "%.0f",
-                            faults);
+                    .check((double) mask.pieces(index).count(), name + " has an unusual number of pieces", faults);
         }
 
-        private void addContactFaults(MaskMeasures mask, IntFunction<String> className, List<Fault> faults) {
+        private void addContactFaults(MaskMeasures mask, IntFunction<String> className, List<String> faults) {
             IntFunction<String> name =
                     k -> k == 0 ? "the background" : k == mask.edge() ? "the edge of the image" : className.apply(k);
             for (int other : neverTouched) {
                 if (mask.contact(index, other) >= MIN_CONTACT) {
-                    faults.add(new Fault(name.apply(index) + " touches " + name.apply(other), ""));
+                    faults.add(name.apply(index) + " touches " + name.apply(other));
                 }
             }
             for (int other : alwaysTouched) {
                 if (canTouch(mask, other) && mask.contact(index, other) == 0) {
-                    faults.add(new Fault(name.apply(index) + " does not touch " + name.apply(other), ""));
+                    faults.add(name.apply(index) + " does not touch " + name.apply(other));
                 }
             }
         }

@@ -7,7 +7,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * The volume, pieces, thickness, holes and contacts of each class in one mask, at full resolution and without padding.
+ * The volume, pieces, thickness and contacts of each class in one mask, at full resolution and without padding.
  *
  * <p>A piece is a 26-connected component in a volume, and an 8-connected one in a picture. Two classes touch where
  * their voxels share a face. No measure changes if the mask is mirrored or turned by 90° within its slices.
@@ -23,11 +23,8 @@ public final class MaskMeasures {
     private final int classes;
     private final long[] volumes;
     private final long[] perimeters;
-    private final long[] holes;
-    private final long[][] faces;
 
-    /** The sums of the slices, rows and columns of each class's voxels. */
-    private final double[][] moments;
+    private final long[][] faces;
 
     private final Components components = new Components();
     private final int[][] pieces;
@@ -37,13 +34,12 @@ public final class MaskMeasures {
         this.classes = mask.slice(0).classes();
         this.volumes = new long[classes];
         this.perimeters = new long[classes];
-        this.holes = new long[classes];
-        this.moments = new double[classes][3];
+
         this.faces = new long[classes][classes + 1];
         Row[] below = {};
         for (int z = 0; z < mask.depth(); z++) {
             Row[] rows = Row.allOf(mask.frame().inside(mask.slice(z)));
-            addSlice(z, rows, below);
+            addSlice(rows, below);
             if (mask.depth() > 1 && (z == 0 || z == mask.depth() - 1)) {
                 Arrays.stream(rows).forEach(row -> touchEdge(row, false));
             }
@@ -64,15 +60,14 @@ public final class MaskMeasures {
                     mask.packed().stream().map(slice -> slice.mapped(table)).toList(), mask.fieldOfView()));
             measures.volumes[body] = outline.volumes[body];
             measures.perimeters[body] = outline.perimeters[body];
-            measures.holes[body] = outline.holes[body];
-            measures.moments[body] = outline.moments[body];
+
             measures.faces[body] = outline.faces[body];
             measures.pieces[body] = outline.pieces[body];
         }
         return measures;
     }
 
-    private void addSlice(int z, Row[] rows, Row[] below) {
+    private void addSlice(Row[] rows, Row[] below) {
         touchEdge(rows[0], true);
         touchEdge(rows[rows.length - 1], true);
         for (int y = 0; y < rows.length; y++) {
@@ -86,51 +81,15 @@ public final class MaskMeasures {
                     connect(rows[y], below[near]);
                 }
             }
-            addRuns(z, y, rows[y]);
+            addRuns(rows[y]);
         }
-        Arrays.stream(rows)
-                .flatMapToInt(row -> IntStream.range(0, row.size()).map(i -> row.labels[i]))
-                .filter(k -> k > 0)
-                .distinct()
-                .forEach(k -> holes[k] += enclosedBy(k, rows));
     }
 
-    /** Counts the pixels of a slice from which no path around class k leads to the edge. */
-    private static int enclosedBy(int k, Row[] rows) {
-        Components gaps = new Components();
-        int outside = gaps.grow(0, 0, 0);
-        int[] above = {};
-        for (int y = 0; y < rows.length; y++) {
-            Row row = rows[y];
-            int[] own = new int[row.size()];
-            for (int i = 0; i < own.length; i++) {
-                if (row.labels[i] != k) {
-                    own[i] = gaps.grow(i > 0 ? own[i - 1] : 0, 1, row.length(i));
-                    if (y == 0 || y == rows.length - 1 || i == 0 || i == own.length - 1) {
-                        gaps.join(own[i], outside);
-                    }
-                }
-            }
-            for (int i = 0, j = 0; i < own.length && y > 0; ) {
-                if (own[i] > 0 && above[j] > 0) {
-                    gaps.join(own[i], above[j]);
-                }
-                int end = Math.min(row.starts[i + 1], rows[y - 1].starts[j + 1]);
-                i += row.starts[i + 1] == end ? 1 : 0;
-                j += rows[y - 1].starts[j + 1] == end ? 1 : 0;
-            }
-            above = own;
-        }
-        return gaps.volumeApartFrom(outside);
-    }
-
-    private void addRuns(int z, int y, Row row) {
+    private void addRuns(Row row) {
         for (int i = 0; i < row.size(); i++) {
             int k = row.labels[i];
             volumes[k] += row.length(i);
-            moments[k][0] += (double) row.length(i) * z;
-            moments[k][1] += (double) row.length(i) * y;
-            moments[k][2] += row.length(i) * (row.starts[i] + row.starts[i + 1] - 1) / 2.0;
+
             addFaces(k, i > 0 ? row.labels[i - 1] : edge(), 1, true);
             addFaces(k, i + 1 < row.size() ? row.labels[i + 1] : edge(), 1, true);
             if (k > 0) {
@@ -212,21 +171,6 @@ public final class MaskMeasures {
     /** Twice the area over the perimeter within the slices, in pixels: the width of a line, or half the side of a square. */
     public double thickness(int k) {
         return 2.0 * volumes[k] / Math.max(1, perimeters[k]);
-    }
-
-    /** The number of other voxels that a foreground class encloses within the slices. */
-    public long enclosed(int k) {
-        return holes[k];
-    }
-
-    /** The distance between the centroids of two classes that it has, in voxels. */
-    public double distance(int k, int other) {
-        double square = 0;
-        for (int axis = 0; axis < 3; axis++) {
-            double offset = moments[k][axis] / (double) volumes[k] - moments[other][axis] / (double) volumes[other];
-            square += offset * offset;
-        }
-        return Math.sqrt(square);
     }
 
     /** The fraction of the surface of class {@code k} that touches another class, the background or the {@link #edge}. */
@@ -321,13 +265,6 @@ public final class MaskMeasures {
                 at = parents[at];
             }
             return at;
-        }
-
-        int volumeApartFrom(int component) {
-            return IntStream.range(1, count)
-                    .filter(i -> parents[i] == i && i != root(component))
-                    .map(i -> sizes[i])
-                    .sum();
         }
 
         int[] sizesOf(int label) {

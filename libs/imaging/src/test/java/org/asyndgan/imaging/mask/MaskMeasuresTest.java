@@ -24,14 +24,6 @@ class MaskMeasuresTest {
     }
 
     @Test
-    void aLineEnclosesWhatHasNoPathToTheEdge() {
-        assertThat(new MaskMeasures(volume("01100 10210 01100")).enclosed(1)).isEqualTo(2);
-        assertThat(new MaskMeasures(volume("11110 10200 11110")).enclosed(1)).isZero();
-        assertThat(new MaskMeasures(volume("11111 10101 10001 11101")).enclosed(1))
-                .isZero();
-    }
-
-    @Test
     void aBodyIncludesItsLabels() {
         var body = MaskMeasures.of(volume("12210 02200"), true);
 

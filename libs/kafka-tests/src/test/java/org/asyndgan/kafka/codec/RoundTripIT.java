@@ -384,7 +384,9 @@ class RoundTripIT {
                                         List.of(new MaskComparison.Row(
                                                 1,
                                                 new MaskComparison.Summary(1, 2, 90, 4.5),
-                                                new MaskComparison.Summary(0.9, 3, 80, 5.5))),
+                                                new MaskComparison.Summary(0.9, 3, 80, 5.5),
+                                                true,
+                                                1.07)),
                                         true))));
     }
 

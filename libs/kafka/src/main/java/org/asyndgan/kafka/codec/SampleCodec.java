@@ -41,7 +41,11 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 origin.revision(),
                 origin.masks().rows().stream()
                         .map(row -> new MaskComparisonField(
-                                row.classIndex(), encodeShape(row.real()), encodeShape(row.generated())))
+                                row.classIndex(),
+                                encodeShape(row.real()),
+                                encodeShape(row.generated()),
+                                row.isOrgan(),
+                                row.score()))
                         .toList(),
                 origin.masks().areCombined(),
                 PixelCodec.encode(sample.fieldOfView()));
@@ -54,7 +58,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
     private MaskComparison.Row decodeRow(MaskComparisonField row) {
         int k = row.getClassIndex();
         Fields.require(k >= 0 && k < classesWithBody, "class %d is out of range", k);
-        return new MaskComparison.Row(k, decodeShape(row.getReal()), decodeShape(row.getGenerated()));
+        return new MaskComparison.Row(
+                k, decodeShape(row.getReal()), decodeShape(row.getGenerated()), row.getOrgan(), row.getScore());
     }
 
     private static MaskComparison.Summary decodeShape(ShapeField shape) {

@@ -169,10 +169,14 @@ record DataCard(
 
     private String masks() {
         MaskComparison masks = first.origin().masks();
-        String table = "\n\nEvery new mask was checked against the real ones, and so was the whole set. A piece is a"
-                + " connected region, its size is a geometric mean, and the thickness is twice the area over"
-                + " the perimeter. Classes of fewer than " + PatientMinimum.COUNT + " patients are not listed.\n\n"
-                + masks.markdown(run::className);
+        String table =
+                "\n\nEvery new mask was checked against the real ones. The score is the distance from a new mask to"
+                        + " the nearest real one, divided by that from a real mask to the nearest other patient's. Above 1,"
+                        + " new masks are stranger than a further patient would be. A piece is a"
+                        + " connected region, its size is a geometric mean, and the thickness is twice the area over"
+                        + " the perimeter. Classes of fewer than " + PatientMinimum.COUNT
+                        + " patients are not listed.\n\n"
+                        + masks.markdown(run::className);
         return (masks.areCombined() ? COMBINED : "") + (masks.rows().isEmpty() ? "" : table);
     }
 
@@ -180,7 +184,9 @@ record DataCard(
         StringBuilder table =
                 new StringBuilder("| exported value | original label value | name |\n| --- | --- | --- |\n");
         for (int k = 0; k < run.image().labels().size(); k++) {
-            table.append("| " + k + " | " + run.image().labels().get(k) + " | "
+            boolean isSupplied = run.generator().realMasks() && !appendix.isEmpty();
+            int exported = isSupplied ? run.image().labels().get(k) : k;
+            table.append("| " + exported + " | " + run.image().labels().get(k) + " | "
                     + NnUNetLabels.name(run, k).replace("|", "\\|") + " |\n");
         }
         for (int k : absentClasses) {

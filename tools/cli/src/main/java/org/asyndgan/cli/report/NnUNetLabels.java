@@ -28,6 +28,15 @@ record NnUNetLabels(Map<String, List<Integer>> labels, List<Integer> regionOrder
         return regions(run).orElse(new NnUNetLabels(classes, List.of()));
     }
 
+    /** Returns a copy in which each class has this value instead of its index. */
+    NnUNetLabels withValues(List<Integer> values) {
+        Map<String, List<Integer>> renumbered = new LinkedHashMap<>(labels);
+        renumbered.replaceAll(
+                (name, classes) -> classes.stream().map(values::get).toList());
+        return new NnUNetLabels(
+                renumbered, regionOrder.stream().map(values::get).toList());
+    }
+
     /** The name of a class, or "label" and its original value if it has none or nnU-Net reserves it. */
     static String name(RunSettings run, int k) {
         String name = run.classTable().name(k);

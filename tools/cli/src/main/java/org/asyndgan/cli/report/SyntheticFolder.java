@@ -269,7 +269,12 @@ public record SyntheticFolder(Path path) {
             int cases = masks.isPresent()
                     ? writeOnGrids(writer, whole(samples), run, masks.get())
                     : writeCases(writer, cases(samples, run), run);
-            describe(partial, run, cases);
+            NnUNetLabels labels = NnUNetLabels.of(run);
+            describe(
+                    partial,
+                    run,
+                    masks.isPresent() ? labels.withValues(run.image().labels()) : labels,
+                    cases);
             new SyntheticFolder(partial).writeSamples(samples.samples(), run);
             Files.writeString(
                     partial.resolve(CARD_FILE),
@@ -408,7 +413,8 @@ public record SyntheticFolder(Path path) {
     }
 
     /** Writes {@code dataset.json}. nnU-Net normalises a channel alike in all cases if it is named CT. */
-    private static void describe(Path folder, RunSettings run, int trainingCases) throws IOException {
+    private static void describe(Path folder, RunSettings run, NnUNetLabels labels, int trainingCases)
+            throws IOException {
         Map<Integer, String> channels = new TreeMap<>();
         for (Modality channel : run.image().modalities()) {
             String name = channel.name().equalsIgnoreCase("CT")
@@ -418,7 +424,6 @@ public record SyntheticFolder(Path path) {
                     channel.isCt() || (channel.isFixed() && channel.name().matches("(?i)CT(_\\d)?"));
             channels.put(channels.size(), isCt && run.dataset().hasVolumes() ? "CT" : name);
         }
-        NnUNetLabels labels = NnUNetLabels.of(run);
         new DatasetJson(channels, labels.labels()).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
     }
 

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.MaskMembership.Candidate;
-import org.asyndgan.generator.algorithm.mask.MaskModel;
+import org.asyndgan.generator.algorithm.shape.MaskModel;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Dihedral;
@@ -84,7 +85,7 @@ class MaskMembershipTest {
     @Test
     void findsLittleInNewMasks() {
         var model = new MaskModel(
-                IntStream.range(0, MEMBERS).mapToObj(i -> head(i, 1, 0)).toList(), 1, true, new Seed(1));
+                IntStream.range(0, MEMBERS).mapToObj(i -> head(i, 1, 0)).toList(), 1, true, Set.of(), new Seed(1));
         List<CaseMask> published = IntStream.range(0, 4 * MEMBERS)
                 .mapToObj(i -> model.sample(i % MEMBERS, i))
                 .toList();

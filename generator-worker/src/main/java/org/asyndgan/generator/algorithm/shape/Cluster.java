@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,13 +1,14 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
  * Registers cases to their common mean by log-domain demons on signed distance maps (Vercauteren et al. 2008).
  *
- * <p>Case i at x + flow(vᵢ)(x) resembles the mean at x, and the velocities vᵢ sum to zero. A velocity or displacement
- * is an array [axis][cell] in voxels.
+ * <p>Case i at x + flow(vᵢ)(x) resembles the mean at x, and the velocities vᵢ sum to zero.
  */
 final class Registration {
 
@@ -21,21 +22,20 @@ final class Registration {
     private static final double FLUID = 2;
 
     private static final double ELASTIC = 0.22;
-    private static final int SQUARINGS = 2;
 
     /** Further classes share a channel with another. */
     private static final int MAX_CHANNELS = 16;
 
     private final Lattice grid;
     private final double[] spacing;
-    private final List<Atlas.Member> members;
+    private final List<AtlasMember> members;
     private final Pose mean;
     private final float cellSize;
 
     /** The distances [member][channel][cell] after aligning the poses; a channel that a member lacks is empty. */
     private final float[][][] distances;
 
-    private Registration(Lattice grid, double[] spacing, List<Atlas.Member> members, Pose mean, int[] classes) {
+    private Registration(Lattice grid, double[] spacing, List<AtlasMember> members, Pose mean, int[] classes) {
         this.grid = grid;
         this.spacing = spacing;
         this.members = members;
@@ -46,50 +46,21 @@ final class Registration {
     }
 
     /** Returns each member's velocity on the grid, which is in the coordinates of the mean pose. */
-    static float[][][] velocities(
-            Lattice grid, double[] spacing, List<Atlas.Member> members, Pose mean, int[] classes) {
-        Lattice previous = grid.coarsened(LEVELS[0][0]);
-        float[][][] velocities = new float[members.size()][3][previous.cells];
+    static List<VectorField> velocities(
+            Lattice grid, double[] spacing, List<AtlasMember> members, Pose mean, int[] classes) {
+        List<VectorField> velocities = new ArrayList<>(Collections.nCopies(members.size(), new VectorField(grid)));
         for (int[] level : LEVELS) {
             Lattice current = grid.coarsened(level[0]);
-            for (int i = 0; i < velocities.length; i++) {
-                velocities[i] = current.resampled(velocities[i], previous);
-            }
+            velocities.replaceAll(velocity -> velocity.resampled(current));
             var registration = new Registration(current, spacing, members, mean, classes);
             for (int iteration = 0; iteration < level[1]; iteration++) {
                 registration.improve(velocities);
             }
-            previous = current;
         }
         return velocities;
     }
 
-    /** Integrates a velocity by scaling and squaring. The displacement does not fold, and that of -v undoes it. */
-    static float[][] flow(Lattice grid, float[][] velocity) {
-        float[][] move = new float[3][grid.cells];
-        for (int axis = 0; axis < 3; axis++) {
-            addScaled(move[axis], velocity[axis], 1f / (1 << SQUARINGS));
-        }
-        float[] further = new float[3];
-        for (int i = 0; i < SQUARINGS; i++) {
-            float[][] half = {move[0].clone(), move[1].clone(), move[2].clone()};
-            grid.forEach((cell, z, y, x) -> {
-                grid.sample(half, z + half[0][cell], y + half[1][cell], x + half[2][cell], further);
-                for (int axis = 0; axis < 3; axis++) {
-                    move[axis][cell] += further[axis];
-                }
-            });
-        }
-        return move;
-    }
-
-    static void addScaled(float[] sum, float[] field, float factor) {
-        for (int cell = 0; cell < sum.length; cell++) {
-            sum[cell] += factor * field[cell];
-        }
-    }
-
-    private float[][] channels(Atlas.Member member, int[] classes) {
+    private float[][] channels(AtlasMember member, int[] classes) {
         float[][] channels = new float[Math.min(MAX_CHANNELS, classes.length)][0];
         for (int i = 0; i < classes.length; i++) {
             DistanceMap map = member.maps().get(classes[i]);
@@ -106,37 +77,34 @@ final class Registration {
         return channels;
     }
 
-    private void improve(float[][][] velocities) {
+    private void improve(List<VectorField> velocities) {
         int count = members.size();
         float[][] trusts = new float[count][grid.cells];
         float[][][] moved = new float[count][][];
-        Arrays.setAll(moved, i -> warp(i, flow(grid, velocities[i]), trusts[i]));
+        Arrays.setAll(moved, i -> warp(i, velocities.get(i).flow(), trusts[i]));
         float[][] target = new float[distances[0].length][];
         Arrays.setAll(target, channel -> average(moved, trusts, channel));
-        float[][] drift = new float[3][grid.cells];
+        VectorField drift = new VectorField(grid);
         for (int i = 0; i < count; i++) {
-            pull(velocities[i], moved[i], trusts[i], target);
-            for (int axis = 0; axis < 3; axis++) {
-                addScaled(drift[axis], velocities[i][axis], 1f / count);
-            }
+            pull(velocities.get(i), moved[i], trusts[i], target);
+            drift.add(1f / count, velocities.get(i));
         }
-        for (float[][] velocity : velocities) {
-            for (int axis = 0; axis < 3; axis++) {
-                addScaled(velocity[axis], drift[axis], -1);
-            }
-        }
+        velocities.forEach(velocity -> velocity.add(-1, drift));
     }
 
     /** Returns a member's displaced channels, and fills in how far each cell can be trusted. */
-    private float[][] warp(int member, float[][] move, float[] trust) {
+    private float[][] warp(int member, VectorField move, float[] trust) {
         float[][] source = distances[member];
         float[][] warped = Arrays.stream(source).map(float[]::clone).toArray(float[][]::new);
         float[][] from = Arrays.stream(source).filter(field -> field.length > 0).toArray(float[][]::new);
         float[][] to = Arrays.stream(warped).filter(field -> field.length > 0).toArray(float[][]::new);
         float[] values = new float[from.length];
         grid.forEach((cell, z, y, x) -> {
-            trust[cell] = members.get(member).trust(mean, z + move[0][cell], y + move[1][cell], x + move[2][cell]);
-            grid.sample(from, z + move[0][cell], y + move[1][cell], x + move[2][cell], values);
+            double slice = z + move.along(0)[cell];
+            double row = y + move.along(1)[cell];
+            double column = x + move.along(2)[cell];
+            trust[cell] = members.get(member).trust(mean, slice, row, column);
+            grid.sample(from, slice, row, column, values);
             for (int i = 0; i < values.length; i++) {
                 to[i][cell] = values[i];
             }
@@ -157,7 +125,7 @@ final class Registration {
     }
 
     /** Adds the demons' step towards the target, error · slope / (slope² + (error / 2 cells)²), to a velocity. */
-    private void pull(float[][] velocity, float[][] moved, float[] trust, float[][] target) {
+    private void pull(VectorField velocity, float[][] moved, float[] trust, float[][] target) {
         float[][] force = new float[3][grid.cells];
         float[] norm = new float[grid.cells];
         for (int channel = 0; channel < moved.length; channel++) {
@@ -183,9 +151,9 @@ final class Registration {
         for (int axis = grid.size(0) == 1 ? 1 : 0; axis < 3; axis++) {
             grid.smooth(force[axis], FLUID);
             for (int cell = 0; cell < norm.length; cell++) {
-                velocity[axis][cell] += (float) (force[axis][cell] / (norm[cell] + 0.02) / spacing[axis]);
+                velocity.along(axis)[cell] += (float) (force[axis][cell] / (norm[cell] + 0.02) / spacing[axis]);
             }
-            grid.smooth(velocity[axis], ELASTIC);
+            grid.smooth(velocity.along(axis), ELASTIC);
         }
     }
 

@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -14,8 +14,9 @@ final class Statistics {
         return 2 * (random.nextDouble() + random.nextDouble() + random.nextDouble()) - 3;
     }
 
+    /** 0 if there are no items. */
     static <T> double mean(List<T> items, ToDoubleFunction<T> value) {
-        return items.stream().mapToDouble(value).reduce(0, Double::sum) / items.size();
+        return items.stream().mapToDouble(value).reduce(0, Double::sum) / Math.max(1, items.size());
     }
 
     static <T> double deviation(List<T> items, ToDoubleFunction<T> value) {
@@ -25,6 +26,14 @@ final class Statistics {
 
     static <T> double median(List<T> items, ToDoubleFunction<T> value) {
         return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
+    }
+
+    /**
+     * The weight of one of n ≥ 2 deviations from a mean, such that their sum has the variance of a single one. The first half
+     * is added and the second subtracted. With unequal halves, the sum could equal a single deviation.
+     */
+    static double balancedWeight(int rank, int n) {
+        return Integer.signum(n - 1 - 2 * rank) / Math.sqrt(n - n % 2);
     }
 
     static double square(double value) {

@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.BitSet;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.mask.Extent;
 
-/** A new mask with its organs, while lesions and vessels are placed in it one by one. They never touch each other. */
+/** A new mask with its organs, while lesions are placed in it one by one. They never touch each other. */
 final class Canvas {
 
     static final int MAX_PROBES = 128;
@@ -18,6 +18,9 @@ final class Canvas {
     private static final double SATELLITE_SHARE = 0.05;
 
     private static final double SATELLITE_REACH = 3.5;
+
+    /** The distance of a lesion's centre from an edge that cuts it, in its standard deviations. */
+    private static final double EDGE_INSET = 0.8;
 
     private final Voxels mask;
     private final Extent[] hosts;
@@ -82,7 +85,7 @@ final class Canvas {
                     : host.position(axis, usual.position(axis, noise));
             boolean isAtStart = old.cuts.get(2 * axis);
             boolean isAtEnd = old.cuts.get(2 * axis + 1);
-            double inset = shape.inset(old, axis);
+            double inset = EDGE_INSET * old.extent.spread(axis);
             if (mask.length(axis) == 1 || (isAtStart && isAtEnd)) {
                 centre[axis] = mask.length(axis) / 2.0;
             } else if ((isAtStart || isAtEnd) && shape.staysAtEdge()) {
@@ -133,7 +136,7 @@ final class Canvas {
         return true;
     }
 
-    /** A lesion or vessel without a position. */
+    /** A lesion or a clump of cells without a position. */
     interface Shape {
 
         /** At most {@link #MAX_PROBES} points in it, as offsets from its centre in voxels. */
@@ -142,11 +145,6 @@ final class Canvas {
         /** Whether it is placed at the edge of the image if the piece that it replaces touches that edge. */
         default boolean staysAtEdge() {
             return true;
-        }
-
-        /** The distance of its centre, in voxels, from an edge that cuts the piece that it replaces. */
-        default double inset(Piece old, int axis) {
-            return 0.8 * old.extent.spread(axis);
         }
 
         /** Paints it on free voxels, and returns their indices. */

@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.Arrays;
 
@@ -127,17 +127,6 @@ final class Lattice {
         float top = field[cell] + (field[cell + next] - field[cell]) * right;
         float bottom = field[below] + (field[below + next] - field[below]) * right;
         return top + (bottom - top) * down;
-    }
-
-    /** Interpolates fields of another grid at this grid's cells. */
-    float[][] resampled(float[][] fields, Lattice from) {
-        float[][] result = new float[fields.length][cells];
-        for (int i = 0; i < fields.length; i++) {
-            float[] source = fields[i];
-            float[] target = result[i];
-            forEach((cell, z, y, x) -> target[cell] = from.sample(source, z, y, x));
-        }
-        return result;
     }
 
     /** Smooths a field in place by three-point filters that add up to this variance, in cells², along each axis. */

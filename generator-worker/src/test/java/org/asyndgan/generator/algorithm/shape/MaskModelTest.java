@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -60,7 +61,7 @@ class MaskModelTest {
     void doesNotSpreadALesionOverOrgansWithoutOne() {
         List<LabelMap> livers = masks(random -> liver(random.nextInt(3) == 0 ? 0.5 : 0, random));
 
-        assertThat(frequency(mix(livers, false), 2)).isCloseTo(frequency(livers, 2), withinPercentage(30));
+        assertThat(frequency(mix(livers, false, 1), 2)).isCloseTo(frequency(livers, 2), withinPercentage(30));
     }
 
     @Test
@@ -69,21 +70,45 @@ class MaskModelTest {
                 new ArrayList<>(masks(random -> liver(0, random)).subList(0, 12));
         livers.add(liver(0.5, new SplittableRandom(2)));
 
-        assertThat(mix(livers, false)).allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
+        assertThat(mix(livers, false, 1)).allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
     }
 
     @Test
-    void sortsClassesIntoOrgansAndLesionsUnlessTheRunNamesTheOrgans() {
-        RunSettings run = RunSettings.DEFAULT.with(
-                Map.of("image.labels", List.of(0, 5, 6, 7), "image.classNames", List.of("air", "head", "rim", "core")));
+    void takesTheOrgansThatTheRunNames() {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.labels", List.of(0, 5, 6, 7)));
+        List<LabelMap> heads = HEADS.subList(0, 12);
 
-        assertThat(Anatomy.describe(run, cases(HEADS))).contains(": head; placed one by one: rim, core.");
-        assertThat(Anatomy.describe(run.with("generator.organs", List.of(5, 6)), cases(HEADS)))
-                .contains(": head, rim; placed one by one: core.");
-        assertThat(Anatomy.describe(run.with("generator.organs", List.of(0)), cases(HEADS)))
-                .contains(": none; placed one by one: head, rim, core.");
+        OrganChoice named = choice(heads, run.with("generator.organs", List.of(5)));
+
+        assertThat(named.describe()).contains("5 as an organ (score ", "6 as a lesion", "7 as a lesion");
+        assertThat(named.faults()).isEmpty();
         assertThatThrownBy(run.with("generator.organs", List.of(4))::organClasses)
                 .hasMessageContaining("the value 4");
+    }
+
+    /** As a lesion, the arch would be rotated at random. */
+    @Test
+    void choosesTheAtlasForAThinArchAndRefusesItAsALesion() {
+        List<LabelMap> jaws = masks(random -> {
+                    Ellipse jaw = Ellipse.sample(34, 24, 2, 18, random);
+                    return LabelMap.generate(
+                            SIDE, SIDE, 2, p -> p / SIDE < 34 && Math.abs(jaw.distance(p) - 1) < 0.08 ? 1 : 0);
+                })
+                .subList(0, 10);
+
+        OrganChoice choice = choice(jaws, RunSettings.DEFAULT);
+
+        assertThat(choice.organs()).containsExactly(1);
+        assertThat(choice.faults()).isEmpty();
+        assertThat(choice(jaws, RunSettings.DEFAULT.with("generator.organs", List.of(0)))
+                        .faults())
+                .singleElement()
+                .asString()
+                .contains("scores");
+    }
+
+    private static OrganChoice choice(List<LabelMap> real, RunSettings run) {
+        return OrganChoice.of(cases(real), List.of(), run, SEED);
     }
 
     @Test
@@ -91,7 +116,7 @@ class MaskModelTest {
         List<LabelMap> masks = new ArrayList<>(masks(MaskModelTest::organs));
         masks.set(0, masks.get(0).mapped(k -> k == 2 ? 0 : k));
 
-        List<LabelMap> mixed = mix(masks, false).subList(0, COUNT);
+        List<LabelMap> mixed = mix(masks, false, 1, 2).subList(0, COUNT);
 
         assertThat(frequency(mixed, 1)).isEqualTo(1);
         assertThat(frequency(mixed.subList(0, 1), 2)).isZero();
@@ -108,14 +133,14 @@ class MaskModelTest {
         });
         int middle = 24 * SIDE + 24;
 
-        assertThat(mix(masks, false).subList(0, COUNT).stream().map(mask -> mask.at(middle)))
+        assertThat(mix(masks, false, 1).subList(0, COUNT).stream().map(mask -> mask.at(middle)))
                 .containsExactlyElementsOf(
                         masks.stream().map(mask -> mask.at(middle)).toList());
     }
 
     @Test
     void leavesOrgansOnTheirSide() {
-        for (LabelMap mask : mix(masks(MaskModelTest::organs), false)) {
+        for (LabelMap mask : mix(masks(MaskModelTest::organs), false, 1, 2)) {
             assertThat(IntStream.range(0, mask.size()).filter(p -> mask.at(p) == 1))
                     .isNotEmpty()
                     .allMatch(p -> p % SIDE < SIDE / 2);
@@ -217,7 +242,7 @@ class MaskModelTest {
 
         List<LabelMap> made = mix(real, false);
 
-        assertThat(Anatomy.describe(RunSettings.DEFAULT, cases(real))).contains("masks: none");
+        assertThat(choice(real, RunSettings.DEFAULT).organs()).isEmpty();
         assertThat(contacts(made, 1, 0) / (made.size() * area(made, 1)))
                 .isCloseTo(contacts(real, 1, 0) / (real.size() * area(real, 1)), withinPercentage(5));
     }
@@ -273,7 +298,7 @@ class MaskModelTest {
             Ellipse lesion = Ellipse.sample(24, 24, 18, 13, random);
             return CaseMask.of(LabelMap.generate(SIDE, SIDE, 2, p -> lesion.distance(p) < 1 ? 1 : 0));
         });
-        MaskModel model = new MaskModel(real, RunSettings.DEFAULT.with("generator.organs", List.of(0)), SEED);
+        MaskModel model = new MaskModel(real, 1, false, Set.of(), SEED);
 
         assertThat(IntStream.range(0, 100)
                         .mapToDouble(i ->
@@ -344,7 +369,7 @@ class MaskModelTest {
                     SIDE, SIDE, 10, p -> organ.distance(p) < 1 ? 1 + p / SIDE / 16 * 3 + p % SIDE / 16 : 0);
         });
 
-        List<CaseMask> made = sample(cases(parcels), 1);
+        List<CaseMask> made = sample(cases(parcels), 1, 1, 2, 3, 4, 5, 6, 7, 8, 9);
 
         assertThat(made).map(MaskMeasures::new).allMatch(mask -> IntStream.range(1, 10)
                 .allMatch(k -> mask.pieces(k).count() == 1));
@@ -365,7 +390,7 @@ class MaskModelTest {
                         }));
             });
 
-            List<CaseMask> made = sample(hearts, 6);
+            List<CaseMask> made = sample(hearts, 6, 1, 2, 3);
 
             assertThat(made).map(MaskMeasures::new).allSatisfy(heart -> {
                 assertThat(heart.contact(3, 0) + heart.contact(3, 1)).isLessThan(0.03);
@@ -384,54 +409,11 @@ class MaskModelTest {
                         depth, z -> pair.mapped(k -> Math.abs(z - depth / 2) < 4 ? Math.min(k, 1) : 0));
             });
 
-            assertThat(sample(kidneys, 1))
+            assertThat(sample(kidneys, 1, 1))
                     .allSatisfy(mask -> assertThat(structures(mask).subList(0, 2))
                             .extracting(piece -> piece.extent.centre(2) < SIDE / 2.0)
                             .containsExactlyInAnyOrder(true, false));
         }
-    }
-
-    @Test
-    void keepsAVesselThinAndConnected() {
-        for (int depth : new int[] {1, 24}) {
-            List<CaseMask> vessels = volumes(random -> {
-                double phase = 6 * random.nextDouble();
-                return CaseMask.generate(
-                        depth,
-                        z -> LabelMap.generate(SIDE, SIDE, 2, p -> {
-                            int row = p / SIDE;
-                            double across = p % SIDE - 24 - 7 * Math.sin(row / 7.0 + phase);
-                            double deep = z - (depth - 1) * (0.5 + 0.15 * Math.cos(row / 7.0 + phase));
-                            return row > 7 && row < 40 && Math.hypot(across, deep) < 1.3 ? 1 : 0;
-                        }));
-            });
-            double volume = structures(vessels.get(0)).get(0).volume();
-
-            sample(vessels, 1).forEach(mask -> {
-                assertThat(structures(mask)).hasSize(1);
-                assertThat((double) structures(mask).get(0).volume()).isBetween(0.6 * volume, 2 * volume);
-            });
-        }
-    }
-
-    @Test
-    void keepsTheLengthOfAVesselThatEntersFromAnEdge() {
-        List<CaseMask> vessels = volumes(random -> {
-            double start = random.nextDouble(12, 36);
-            double slope = random.nextDouble(-0.25, 0.25);
-            int length = random.nextInt(30, 42);
-            return CaseMask.of(LabelMap.generate(SIDE, SIDE, 2, p -> {
-                int row = p / SIDE;
-                return row < length && Math.abs(p % SIDE - start - slope * row) < 1 ? 1 : 0;
-            }));
-        });
-        MaskModel model = new MaskModel(vessels, RunSettings.DEFAULT.with("generator.organs", List.of(0)), SEED);
-
-        List<CaseMask> made = IntStream.range(0, vessels.size())
-                .mapToObj(i -> model.sample(i, i))
-                .toList();
-
-        assertThat(areaPerSlice(made, 1)).isCloseTo(areaPerSlice(vessels, 1), withinPercentage(10));
     }
 
     @Test
@@ -464,7 +446,8 @@ class MaskModelTest {
                                 p -> random.nextDouble() < density ? 1 + random.nextInt(classes - 1) : 0)));
             }
 
-            CaseMask mask = new MaskModel(real, 1, trial % 2 == 0, SEED).sample(0, trial);
+            CaseMask mask =
+                    new MaskModel(real, 1, trial % 2 == 0, trial % 4 < 2 ? Set.of() : Set.of(2), SEED).sample(0, trial);
 
             boolean isOnlyBody = trial % 2 == 0 && mask.equals(mask.map(slice -> slice.mapped(k -> 1)));
             assertThat(isOnlyBody || structures(mask).isEmpty() || !real.contains(mask))
@@ -484,7 +467,7 @@ class MaskModelTest {
                     p -> head.distance(p) < 0.7 ? 3 : head.distance(p) < 0.92 ? 2 : head.distance(p) < 1 ? 1 : 0);
         });
 
-        List<LabelMap> mixed = mix(layered, true);
+        List<LabelMap> mixed = mix(layered, true, 2, 3);
 
         for (int k = 1; k < 4; k++) {
             assertThat(area(mixed, k)).as("class %d", k).isCloseTo(area(layered, k), withinPercentage(15));
@@ -513,7 +496,7 @@ class MaskModelTest {
         List<LabelMap> masks = new ArrayList<>(masks(MaskModelTest::organs));
         masks.add(LabelMap.generate(SIDE, SIDE, 3, p -> p % 2 == 0 && p / SIDE % 2 == 0 ? 1 : 0));
 
-        assertThat(area(mix(masks, false).subList(0, COUNT), 1))
+        assertThat(area(mix(masks, false, 1, 2).subList(0, COUNT), 1))
                 .isCloseTo(area(masks.subList(0, COUNT), 1), withinPercentage(10));
     }
 
@@ -533,7 +516,7 @@ class MaskModelTest {
     }
 
     private static List<Piece> structures(CaseMask mask) {
-        return Piece.cutFrom(Voxels.of(mask), k -> Math.min(k, 1));
+        return Piece.cutFrom(Voxels.of(mask), k -> true);
     }
 
     private static List<CaseMask> volumes(Function<SplittableRandom, CaseMask> mask) {
@@ -542,8 +525,8 @@ class MaskModelTest {
                 .toList();
     }
 
-    private static List<CaseMask> sample(List<CaseMask> real, double sliceDistance) {
-        MaskModel model = new MaskModel(real, sliceDistance, false, SEED);
+    private static List<CaseMask> sample(List<CaseMask> real, double sliceDistance, Integer... organs) {
+        MaskModel model = new MaskModel(real, sliceDistance, false, Set.of(organs), SEED);
         return IntStream.range(0, real.size()).mapToObj(i -> model.sample(i, i)).toList();
     }
 
@@ -563,12 +546,12 @@ class MaskModelTest {
         return pictures.stream().map(CaseMask::of).toList();
     }
 
-    private static MaskModel model(List<LabelMap> real, boolean hasBody) {
-        return new MaskModel(cases(real), 1, hasBody, SEED);
+    private static MaskModel model(List<LabelMap> real, boolean hasBody, Integer... organs) {
+        return new MaskModel(cases(real), 1, hasBody, Set.of(organs), SEED);
     }
 
-    private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody) {
-        MaskModel model = model(real, hasBody);
+    private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody, Integer... organs) {
+        MaskModel model = model(real, hasBody, organs);
         return IntStream.range(0, 2 * real.size())
                 .mapToObj(i -> model.sample(i % real.size(), i).slice(0))
                 .toList();

@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -16,14 +16,13 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
-import org.asyndgan.protocol.RunSettings;
 
 /**
  * Samples new masks from many real ones, so that a synthetic data set contains no patient's mask.
  *
- * <p>{@link Anatomy} sorts the classes. The body and the organs come from a deformed {@link Atlas} of a group of similar
- * cases. Lesions and vessels are then placed one by one in their host: a lesion is a {@link Blend} of several cases' lesions,
- * and a vessel is a {@link Graft} of several cases' branches. A real case serves as the template. It determines the group,
+ * <p>The body and the organs come from a deformed {@link Atlas} of a group of similar
+ * cases. Lesions are then placed one by one in their host, each a {@link Blend} of several cases' lesions.
+ * A real case serves as the template. It determines the group,
  * which organs there are, and the number, classes and rough sizes of the lesions, but none of its shapes or positions.
  *
  * <p>This is not a privacy guarantee; {@code privacy audit} measures it. Thread-safe.
@@ -53,26 +52,18 @@ public final class MaskModel {
     private final Anatomy anatomy;
     private final double[] spacing;
     private final Donors donors;
+    private final List<Integer> sources;
     private final List<Group> groups = new ArrayList<>();
 
     /**
-     * Learns from the real masks, and finds out which classes are organs.
+     * Learns from the real masks.
      *
      * @param cases one or more, of equal pixel size and class count; the list may read from disk
      * @param sliceDistance in pixels; ignored for pictures
      * @param hasBody whether class 1 is the body mask
+     * @param organs the labelled classes that come from the atlas; the others are lesions
      */
-    public MaskModel(List<CaseMask> cases, double sliceDistance, boolean hasBody, Seed seed) {
-        this(cases, sliceDistance, hasBody, Optional.empty(), seed);
-    }
-
-    /** Learns from real masks at a run's scale, with the organs that its setting {@code generator.organs} names, if any. */
-    public MaskModel(List<CaseMask> cases, RunSettings run, Seed seed) {
-        this(cases, run.sliceDistance(), run.image().body(), run.organClasses(), seed);
-    }
-
-    private MaskModel(
-            List<CaseMask> cases, double sliceDistance, boolean hasBody, Optional<Set<Integer>> organs, Seed seed) {
+    public MaskModel(List<CaseMask> cases, double sliceDistance, boolean hasBody, Set<Integer> organs, Seed seed) {
         this.cases = cases;
         this.depths = new int[cases.size()];
         Seed key = seed;
@@ -86,22 +77,19 @@ public final class MaskModel {
         this.secret = key;
         List<Integer> order =
                 IntStream.of(secret.permutation(cases.size())).boxed().toList();
-        this.anatomy = new Anatomy(masks(order), hasBody, organs);
+        this.anatomy = new Anatomy(new LazyList<>(order.size(), i -> cases.get(order.get(i))), hasBody, organs);
         this.spacing = new double[] {anatomy.isVolume && sliceDistance > 0 ? sliceDistance : 1, 1, 1};
-        this.donors = new Donors(anatomy, spacing);
+        this.donors = new Donors(anatomy);
         double voxels = IntStream.of(depths).average().orElseThrow()
                 * cases.get(0).slice(0).size();
-        learn(covering(order, (int) Math.max(MAX_MEMBERS, Math.min(MAX_CASES, MAX_VOXELS / voxels))));
+        this.sources = CaseChoice.covering(
+                cases, order, (int) Math.max(MAX_MEMBERS, Math.min(MAX_CASES, MAX_VOXELS / voxels)));
+        learn(sources);
     }
 
-    private List<CaseMask> masks(List<Integer> indices) {
-        return new LazyList<>(indices.size(), i -> cases.get(indices.get(i)));
-    }
-
-    private List<Integer> covering(List<Integer> indices, int count) {
-        return CaseChoice.covering(masks(indices), count).stream()
-                .map(indices::get)
-                .toList();
+    /** The indices of the cases whose shapes it has learnt, in a random order. */
+    List<Integer> sources() {
+        return sources;
     }
 
     private void learn(List<Integer> indices) {
@@ -119,7 +107,7 @@ public final class MaskModel {
             List<Integer> typical = CaseChoice.typical(group, sketches.get(medoid), sketches).stream()
                     .map(withOrgans::get)
                     .toList();
-            groups.add(new Group(sketches.get(medoid), atlases(covering(typical, MAX_MEMBERS))));
+            groups.add(new Group(sketches.get(medoid), atlases(CaseChoice.covering(cases, typical, MAX_MEMBERS))));
         });
     }
 
@@ -134,17 +122,17 @@ public final class MaskModel {
 
     /** The body has an atlas of its own, so that small organs get a fine grid and the field of view does not move them. */
     private List<Atlas> atlases(List<Integer> members) {
-        List<Atlas.Member> bodies = new ArrayList<>();
-        List<Atlas.Member> organs = new ArrayList<>();
+        List<AtlasMember> bodies = new ArrayList<>();
+        List<AtlasMember> organs = new ArrayList<>();
         for (int index : members) {
             CaseMask real = cases.get(index);
             Voxels mask = Voxels.of(real);
             if (anatomy.body > 0 && real.contains(anatomy.body)) {
-                Atlas.Member.of(index, mask, k -> k > 0 ? anatomy.body : 0, spacing, Atlas.Detail.BODY)
+                AtlasMember.of(index, mask, k -> k > 0 ? anatomy.body : 0, spacing, Atlas.Detail.BODY)
                         .ifPresent(bodies::add);
             }
             anatomy.cutPieces(mask);
-            Atlas.Member.of(index, mask, k -> anatomy.isOrgan(k) ? k : 0, spacing, Atlas.Detail.ORGANS)
+            AtlasMember.of(index, mask, k -> anatomy.isOrgan(k) ? k : 0, spacing, Atlas.Detail.ORGANS)
                     .ifPresent(organs::add);
         }
         List<Atlas> atlases = new ArrayList<>();
@@ -172,7 +160,7 @@ public final class MaskModel {
         Voxels old = Voxels.of(real);
         List<Piece> pieces = anatomy.cutPieces(old);
         BitSet wanted = IntStream.range(1, anatomy.classes)
-                .filter(k -> !anatomy.isLoose(k) && real.contains(k))
+                .filter(k -> !anatomy.isLesion(k) && real.contains(k))
                 .collect(BitSet::new, BitSet::set, BitSet::or);
         List<Atlas> atlases = sketch(old)
                 .flatMap(sketch -> nearestGroup(sketch, wanted))
@@ -205,7 +193,7 @@ public final class MaskModel {
         Seed signs = Stream.generate(() -> new Seed(random.nextLong()))
                 .limit(POSES)
                 .min(Comparator.comparingLong(seed -> atlases.stream()
-                        .mapToLong(atlas -> atlas.outliers(seed))
+                        .mapToLong(atlas -> atlas.poses.outliers(seed))
                         .sum()))
                 .orElseThrow();
         IntUnaryOperator becomes = k ->

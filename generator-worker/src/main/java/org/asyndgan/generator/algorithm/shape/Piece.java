@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.Extent;
 
-/** A connected lesion, cell or vessel of a real mask. Immutable. */
+/** A connected lesion or cell of a real mask. Immutable. */
 final class Piece {
 
     /** Only the largest pieces of a mask of noise are kept. */
@@ -24,9 +24,6 @@ final class Piece {
 
     /** An organ that has this share of a piece's surface is its host, even if most of the piece lies outside it. */
     private static final double ATTACHED = 0.15;
-
-    /** The radius of gyration over area per outline. It is 2 for a disc, and 10 for a line 14 times as long as wide. */
-    private static final double THIN = 10;
 
     /** The thickness of a cell's border, in pixels. */
     private static final double MAX_BORDER = 4;
@@ -58,11 +55,11 @@ final class Piece {
     private final Map<List<Integer>, Integer> borders = new HashMap<>();
 
     /** Measures the voxels at these indices, which the mask has with negated classes. */
-    private Piece(Voxels mask, int[] indices, int[] kinds) {
+    private Piece(Voxels mask, int[] indices) {
         this.source = mask;
         this.indices = indices;
         this.labels = new byte[indices.length];
-        int[] around = new int[kinds.length];
+        int[] around = new int[LabelMap.MAX_CLASSES];
         long edges = 0;
         for (int i = 0; i < indices.length; i++) {
             int p = indices[i];
@@ -75,7 +72,7 @@ final class Piece {
                     cuts.set(face);
                     edges += face < 2 ? 0 : 1;
                 } else if (mask.labels[next] >= 0) {
-                    around[mask.labels[next]] += kinds[mask.labels[next]] == 0 ? 1 : 0;
+                    around[mask.labels[next]]++;
                     edges += face < 2 ? 0 : 1;
                 }
                 if (face >= 2 && next >= 0 && mask.labels[next] != mask.labels[p]) {
@@ -105,15 +102,16 @@ final class Piece {
     /**
      * Fills the 26-connected pieces of a mask with their ground, and returns them largest first.
      *
-     * @param kindOf 0 for a class that stays; touching classes of the same other kind form one piece
+     * @param isCut the foreground classes to remove; those that touch form one piece
      */
-    static List<Piece> cutFrom(Voxels mask, IntUnaryOperator kindOf) {
-        int[] kinds = IntStream.range(0, LabelMap.MAX_CLASSES).map(kindOf).toArray();
+    static List<Piece> cutFrom(Voxels mask, IntPredicate isCut) {
+        BitSet classes =
+                IntStream.range(1, LabelMap.MAX_CLASSES).filter(isCut).collect(BitSet::new, BitSet::set, BitSet::or);
         Comparator<Piece> bySize = Comparator.comparingInt(Piece::volume);
         PriorityQueue<Piece> pieces = new PriorityQueue<>(bySize);
         for (int p = 0; p < mask.labels.length; p++) {
-            if (kinds[mask.labels[p]] > 0) {
-                Piece piece = new Piece(mask, flood(mask, p, kinds), kinds);
+            if (classes.get(mask.labels[p])) {
+                Piece piece = new Piece(mask, flood(mask, p, classes));
                 IntStream.of(piece.indices).forEach(index -> mask.labels[index] = (byte) piece.ground);
                 pieces.add(piece);
                 if (pieces.size() > MAX_PIECES) {
@@ -127,12 +125,11 @@ final class Piece {
     }
 
     /** Negates the piece at {@code start}, and returns its indices. */
-    private static int[] flood(Voxels mask, int start, int[] kinds) {
-        int kind = kinds[mask.labels[start]];
+    private static int[] flood(Voxels mask, int start, BitSet classes) {
         IntStream.Builder found = IntStream.builder();
         Deque<Integer> queue = new ArrayDeque<>();
         IntConsumer visit = p -> {
-            if (mask.labels[p] > 0 && kinds[mask.labels[p]] == kind) {
+            if (mask.labels[p] > 0 && classes.get(mask.labels[p])) {
                 mask.labels[p] = (byte) -mask.labels[p];
                 found.add(p);
                 queue.add(p);
@@ -167,11 +164,6 @@ final class Piece {
                 .sum();
     }
 
-    /** Whether it is long and thin, like a vessel. */
-    boolean isThin() {
-        return Pose.of(extent).radius() * outline > THIN * volume();
-    }
-
     /** The number of discs, per slice, that have its area and outline. It is about 1 for a cell, and more for a clump. */
     double lobes() {
         return Math.PI * outline * outline / (64.0 * volume() * extent.length(0));
@@ -183,24 +175,19 @@ final class Piece {
             return 1;
         }
         int inner = inwards.get(1);
-        List<Piece> cells = cutFrom(crop(), k -> k == inner ? 1 : 0);
+        List<Piece> cells = cutFrom(crop(), k -> k == inner);
         return (int) cells.stream()
                 .filter(cell -> MAX_CELL_RATIO * cell.volume() >= cells.get(0).volume())
                 .count();
     }
 
-    /** Copies it into an empty box, with a margin wherever the image has one. */
+    /** Copies it into an empty box. The slices have a margin on all sides, so that a cut by their edge becomes an outline. */
     Voxels crop() {
-        return crop(/* isClosed= */ false);
-    }
-
-    /** If {@code isClosed}, the slices have a margin on all sides, so that a cut by their edge becomes an outline. */
-    Voxels crop(boolean isClosed) {
         int[] start = new int[3];
         int[] length = new int[3];
         for (int axis = 0; axis < 3; axis++) {
             int margin = 2 + extent.length(axis) / 6;
-            int beyond = isClosed && axis > 0 ? margin : 0;
+            int beyond = axis > 0 ? margin : 0;
             int end = Math.min(source.length(axis) + beyond, extent.min(axis) + extent.length(axis) + margin);
             start[axis] = Math.max(-beyond, extent.min(axis) - margin);
             length[axis] = end - start[axis];

@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -101,6 +101,11 @@ final class DistanceMap {
     /** Whether a point may be inside the shape. */
     boolean covers(double z, double y, double x) {
         return x >= min[2] && x <= max[2] && y >= min[1] && y <= max[1] && z >= min[0] && z <= max[0];
+    }
+
+    /** Whether the shape may come within this many voxels of a position along an axis. */
+    boolean isNear(int axis, double position, double distance) {
+        return position >= min[axis] - distance && position <= max[axis] + distance;
     }
 
     private double excess(int axis, double position) {

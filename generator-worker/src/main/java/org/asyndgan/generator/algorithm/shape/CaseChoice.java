@@ -1,4 +1,4 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -27,6 +28,13 @@ final class CaseChoice {
     private static final double OUTLIER = 0.7;
 
     private CaseChoice() {}
+
+    /** Like {@link #covering(List, int)}, for the cases with these indices in this order. */
+    static List<Integer> covering(List<CaseMask> cases, List<Integer> indices, int count) {
+        return covering(new LazyList<>(indices.size(), i -> cases.get(indices.get(i))), count).stream()
+                .map(indices::get)
+                .toList();
+    }
 
     /** The indices of the first {@code count} cases, and of further ones with classes that few of those have. */
     static List<Integer> covering(List<CaseMask> cases, int count) {

@@ -1,7 +1,8 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 import org.asyndgan.base.PatientMinimum;
@@ -23,20 +24,26 @@ public final class FramedMaskModel {
     private final Map<FieldOfView, FieldOfView> averaged = new ConcurrentHashMap<>();
     private final MaskModel model;
 
-    /** Learns from masks that each count as a patient; the arguments are those of {@link MaskModel}. */
-    public FramedMaskModel(List<CaseMask> cases, RunSettings run, Seed seed) {
-        this(cases, cases.stream().map(CaseMask::fieldOfView).toList(), run, seed);
+    /** Learns from masks at a run's scale that each count as a patient, with these classes as organs. */
+    public FramedMaskModel(List<CaseMask> cases, RunSettings run, Set<Integer> organs, Seed seed) {
+        this(cases, cases.stream().map(CaseMask::fieldOfView).toList(), run, organs, seed);
     }
 
     /**
      * Learns from real masks, of which several may be one patient's.
      *
-     * @param sizesByPatient see {@link MaskLibrary#sizesByPatient}
+     * @param sizesByPatient each size once for each patient who is known to have it
      */
-    public FramedMaskModel(List<CaseMask> cases, List<FieldOfView> sizesByPatient, RunSettings run, Seed seed) {
+    public FramedMaskModel(
+            List<CaseMask> cases, List<FieldOfView> sizesByPatient, RunSettings run, Set<Integer> organs, Seed seed) {
         this.views = cases.stream().map(CaseMask::fieldOfView).toList();
         this.sizesByPatient = List.copyOf(sizesByPatient);
-        this.model = new MaskModel(cases, run, seed);
+        this.model = new MaskModel(cases, run.sliceDistance(), run.image().body(), organs, seed);
+    }
+
+    /** See {@link MaskModel#sources}. */
+    List<Integer> sources() {
+        return model.sources();
     }
 
     /** Samples as {@link MaskModel#sample} does. The result is background outside its field of view. */

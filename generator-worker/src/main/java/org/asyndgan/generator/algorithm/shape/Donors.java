@@ -1,8 +1,7 @@
-package org.asyndgan.generator.algorithm.mask;
+package org.asyndgan.generator.algorithm.shape;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.imaging.mask.Extent;
 
-/** The lesions and vessels of the real cases, from which new ones are built. Thread-safe once all are added. */
+/** The lesions of the real cases, from which new ones are built. Thread-safe once all are added. */
 final class Donors {
 
     /** Larger lesions are blended from more cases, because they are easier to recognise. */
@@ -29,8 +28,6 @@ final class Donors {
 
     /** The heap of all donors; each class has an equal part, and at least {@link #BLENDED_LARGE} cases. */
     private static final long MAX_BYTES = 96 << 20;
-
-    private static final int BYTES_PER_BRANCH = 400;
 
     /** The deviation of the logarithm of a lesion's volume from that of the template's. */
     private static final double SIZE_JITTER = 0.15;
@@ -47,12 +44,12 @@ final class Donors {
     private static final int MAX_CLUMP = 200;
 
     private final Anatomy anatomy;
-    private final double[] spacing;
+
     private final List<Pool> pools;
 
-    Donors(Anatomy anatomy, double[] spacing) {
+    Donors(Anatomy anatomy) {
         this.anatomy = anatomy;
-        this.spacing = spacing;
+
         this.pools = Stream.generate(Pool::new).limit(anatomy.classes).toList();
     }
 
@@ -63,7 +60,7 @@ final class Donors {
                 / Math.max(
                         1,
                         IntStream.range(0, anatomy.classes)
-                                .filter(anatomy::isLoose)
+                                .filter(anatomy::isLesion)
                                 .count());
         for (int k = 1; k < anatomy.classes; k++) {
             Pool pool = pools.get(k);
@@ -94,17 +91,10 @@ final class Donors {
     }
 
     private void store(Pool pool, int index, Piece piece) {
-        if (anatomy.isVessel(piece.classes().get(0))) {
-            List<Branch> points = Branch.trace(index, piece, spacing);
-            pool.roots.add(points.get(0));
-            pool.branches.addAll(points.subList(1, points.size()));
-            pool.branches.sort(Comparator.comparingDouble(branch -> branch.volume));
-            pool.bytes += (long) BYTES_PER_BRANCH * points.size();
-        } else {
-            var donor = new Blend.Donor(index, piece, anatomy.inwards(piece.classes()));
-            pool.lesions.add(donor);
-            pool.bytes += donor.bytes();
-        }
+
+        var donor = new Donor(index, piece, anatomy.inwards(piece.classes()));
+        pool.lesions.add(donor);
+        pool.bytes += donor.bytes();
     }
 
     /** Places a new piece for each of a template's, which are sorted largest first. Classes of a single case are left out. */
@@ -122,11 +112,9 @@ final class Donors {
             if (!classes.isEmpty()) {
                 Pool pool = pools.get(classes.get(0));
                 int cells = isCrowd && old.host == 0 ? Math.min(MAX_CLUMP, cells(old)) : 1;
-                Canvas.Shape shape = anatomy.isVessel(classes.get(0))
-                        ? graft(template, old, pool, random)
-                        : cells > 1
-                                ? cluster(template, old, cells, classes, random)
-                                : blend(template, old, 1, classes, random);
+                Canvas.Shape shape = cells > 1
+                        ? cluster(template, old, cells, classes, random)
+                        : blend(template, old, 1, classes, random);
                 canvas.place(
                         shape,
                         old,
@@ -161,15 +149,6 @@ final class Donors {
         return varied;
     }
 
-    private Graft graft(int template, Piece old, Pool pool, SplittableRandom random) {
-        Branch root = ranked(
-                        pool.roots,
-                        one -> Statistics.logRatio(one.volume, old.volume()) + (one.index == template ? 1 : 0),
-                        random)
-                .get(0);
-        return new Graft(root, pool.branches, spacing, random);
-    }
-
     private Cluster cluster(int template, Piece old, int count, List<Integer> classes, SplittableRandom random) {
         List<Canvas.Shape> cells = Stream.<Canvas.Shape>generate(() -> blend(template, old, count, classes, random))
                 .limit(count)
@@ -180,17 +159,17 @@ final class Donors {
     /** Blends one of the equal parts that replace a piece. */
     private Blend blend(int template, Piece old, int parts, List<Integer> classes, SplittableRandom random) {
         double volume = (double) old.volume() / parts;
-        ToDoubleFunction<Blend.Donor> mismatch = donor -> Statistics.logRatio(donor.volume, volume)
+        ToDoubleFunction<Donor> mismatch = donor -> Statistics.logRatio(donor.volume, volume)
                 + 2 * Statistics.logRatio(donor.lobes, Math.max(1, old.lobes() / parts))
                 + (donor.isCut ? 1 : 0)
                 + (donor.index == template ? 100 : 0);
-        Map<Integer, Blend.Donor> byCase = new LinkedHashMap<>();
+        Map<Integer, Donor> byCase = new LinkedHashMap<>();
         // The innermost classes choose first, because their donors usually have the outer ones too.
         for (int i = classes.size() - 1; i >= 0; i--) {
             int k = classes.get(i);
             int count = volume < LARGE_VOXELS ? BLENDED_SMALL : BLENDED_LARGE;
-            List<Blend.Donor> ranked = ranked(pools.get(k).lesions, mismatch, random);
-            for (Blend.Donor donor : ranked) {
+            List<Donor> ranked = ranked(pools.get(k).lesions, mismatch, random);
+            for (Donor donor : ranked) {
                 long found = byCase.values().stream().filter(one -> one.has(k)).count();
                 // Lesions of a very different size, and the template's own, are a last resort.
                 if (found >= count
@@ -200,7 +179,7 @@ final class Donors {
                 byCase.putIfAbsent(donor.index, donor);
             }
         }
-        List<Blend.Donor> chosen = List.copyOf(byCase.values());
+        List<Donor> chosen = List.copyOf(byCase.values());
         // The long outline of a cell comes from its form, not from a rough border.
         boolean isRough =
                 parts == 1 && volume >= LARGE_VOXELS && (old.host > 0 || anatomy.isVolume || classes.size() > 1);
@@ -236,9 +215,7 @@ final class Donors {
 
     /** The pieces that contain one class. */
     private static final class Pool {
-        private final List<Blend.Donor> lesions = new ArrayList<>();
-        private final List<Branch> roots = new ArrayList<>();
-        private final List<Branch> branches = new ArrayList<>();
+        private final List<Donor> lesions = new ArrayList<>();
 
         /** The offsets of the pieces from each host. */
         private final Map<Integer, List<double[]>> positions = new TreeMap<>();

@@ -1,0 +1,78 @@
+package org.asyndgan.generator.algorithm.shape;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.mask.MaskLimits;
+import org.asyndgan.imaging.mask.MaskMeasures;
+import org.asyndgan.protocol.RunSettings;
+
+/** Checks single new masks: they must be within the {@link MaskLimits}, and no near copy of a real one. Not thread-safe. */
+public final class MaskCheck {
+    final RunSettings run;
+
+    /** The indices of the cases whose outlines are known, in a random order. */
+    final List<Integer> sources;
+
+    private final List<CaseMask> cases;
+    private final MaskLimits limits;
+    private final Map<Integer, Plausibility> byClass = new TreeMap<>();
+
+    /**
+     * Reads the outlines of the sources.
+     *
+     * @param cases the templates, at the run's scale; the list may read from disk
+     * @param sources the indices of those that no new mask may copy
+     */
+    public MaskCheck(RunSettings run, List<CaseMask> cases, List<Integer> sources, MaskLimits limits) {
+        this.run = run;
+        this.cases = cases;
+        this.sources = sources;
+        this.limits = limits;
+        Map<Integer, Map<Integer, Outline>> outlines = new TreeMap<>();
+        for (int index : sources) {
+            Outline.byClass(cases.get(index), run)
+                    .forEach((k, outline) -> outlines.computeIfAbsent(k, unused -> new LinkedHashMap<>())
+                            .put(index, outline));
+        }
+        outlines.forEach((k, real) -> byClass.put(k, new Plausibility(real)));
+    }
+
+    /** Measures a new mask that follows the template with this index. */
+    public Result apply(CaseMask mask, int template) {
+        MaskMeasures made = MaskMeasures.of(mask, run.image().body());
+        MaskMeasures real = MaskMeasures.of(cases.get(template), run.image().body());
+        List<String> faults = new ArrayList<>(limits.faults(made, real, run::className));
+        Outline.byClass(mask, run).forEach((k, outline) -> {
+            if (byClass.containsKey(k) && byClass.get(k).isNearCopy(outline)) {
+                faults.add(run.className(k) + " nearly copies a patient's");
+            }
+        });
+        return new Result(made, real, faults);
+    }
+
+    /** The labelled classes that the sources have, in ascending order. */
+    Set<Integer> classes() {
+        return byClass.keySet();
+    }
+
+    Plausibility plausibility(int k) {
+        return byClass.get(k);
+    }
+
+    /** This many sources, and further ones with rare classes. */
+    List<Integer> templates(int count) {
+        return CaseChoice.covering(cases, sources, count);
+    }
+
+    /**
+     * The measures of a new mask and of its template.
+     *
+     * @param faults such as "liver is missing"; empty if the mask passes
+     */
+    public record Result(MaskMeasures made, MaskMeasures real, List<String> faults) {}
+}
