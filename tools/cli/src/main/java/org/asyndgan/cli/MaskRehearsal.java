@@ -94,7 +94,7 @@ final class MaskRehearsal {
         OrganChoice choice = new DatasetPlanner(run, library, MaskProgress.NONE)
                 .rehearse(run.weighting().weigh(images), remedy);
         return "New masks: " + choice.describe()
-                + ". A real patient scores 1; --generator-organs overrides the choice.";
+                + ". A real patient scores 1; --generator-organs overrides the choice." + (choice.isReliable() ? "" : " Warning: with so few cases, wrong shapes can pass. Look at the masks of the data set.");
     }
 
     private static String withRealMasks(List<String> arguments) {

@@ -24,6 +24,7 @@ import org.asyndgan.imaging.mask.MaskMeasures;
 final class MaskTrial {
     private static final double MAX_SCORE = 1.25;
     private static final double MAX_SIZE_RATIO = 1.5;
+private static final double MAX_THICKNESS_RATIO = 1.35;
     private static final double MAX_PIECES_RATIO = 1.25;
     private static final double MIN_PASSED = 0.2;
 
@@ -34,6 +35,7 @@ final class MaskTrial {
     private static final int SPARE_VOXELS = 10;
 
     private static final int SPARE_PIECES = 3;
+private static final double SPARE_THICKNESS = 0.5;
     private static final double SPARE_EXPOSURE = 0.1;
 
     /** The weight of volume, thickness and pieces in the cost, where the score has 1. */
@@ -73,7 +75,7 @@ final class MaskTrial {
                     Math.max(tolerance, plausibility.distance(outline, template)),
                     Math.max(tolerance, plausibility.realDistance(template)));
             ratios.volume.add(template, (double) made.volume(k) + SPARE_VOXELS, (double) real.volume(k) + SPARE_VOXELS);
-            ratios.thickness.add(template, made.thickness(k), real.thickness(k));
+            ratios.thickness.add(template, made.thickness(k) + SPARE_THICKNESS, real.thickness(k) + SPARE_THICKNESS);
             ratios.exposure.add(template, made.contact(k, 0) + SPARE_EXPOSURE, real.contact(k, 0) + SPARE_EXPOSURE);
             ratios.pieces.add(
                     template,
@@ -123,13 +125,13 @@ final class MaskTrial {
         Ratios ratios = byClass.get(k);
         if (check.plausibility(k).hasScale() && ratios.score.mean() > 1 && ratios.score.isBeyond(MAX_SCORE)) {
             return Optional.of(
-                    "scores " + ratios.score + ", where a real patient scores 1 and the limit is " + MAX_SCORE);
+                    String.format(Locale.ROOT, "scores %.2f, where a real patient scores 1 and the limit is %.2f", ratios.score.mean(), MAX_SCORE));
         }
         if (ratios.volume.isBeyond(MAX_SIZE_RATIO)) {
-            return Optional.of("has " + ratios.volume + " times the real volume");
+            return Optional.of(ratios.volume.mean() < 1 ? "is too small" : "is too large");
         }
-        if (ratios.thickness.isBeyond(MAX_SIZE_RATIO)) {
-            return Optional.of("has " + ratios.thickness + " times the real thickness");
+        if (ratios.thickness.isBeyond(MAX_THICKNESS_RATIO)) {
+            return Optional.of(ratios.thickness.mean() < 1 ? "is too thin" : "is too thick");
         }
         if (ratios.pieces.isBeyond(MAX_PIECES_RATIO)) {
             return Optional.of(ratios.pieces.mean() < 1 ? "fuses into too few pieces" : "breaks into too many pieces");
@@ -176,9 +178,6 @@ final class MaskTrial {
             return Statistics.logRatio(mean(), 1) - error > StrictMath.log(factor);
         }
 
-        @Override
-        public String toString() {
-            return String.format(Locale.ROOT, "%.2f", mean());
-        }
+        
     }
 }

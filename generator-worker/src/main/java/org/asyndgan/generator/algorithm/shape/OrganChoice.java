@@ -30,10 +30,10 @@ public record OrganChoice(
         MaskCheck check,
         Map<Integer, Double> scores,
         List<String> faults) {
-    /** Sortings are compared on this many real cases and new masks. */
+    /** Sortings are compared on this many real cases, with as many new pictures or fewer new volumes. */
     private static final int SEARCH_CASES = 32;
 
-    private static final int SEARCH_MASKS = 12;
+    private static final int SEARCH_VOLUMES = 12;
 
     /** The best sorting then learns from all cases, and is judged by up to this many other masks. */
     private static final int VERDICT_MASKS = 48;
@@ -42,6 +42,8 @@ public record OrganChoice(
     private static final double GOOD_COST = 0.15;
 
     private static final double MIN_GAIN = 0.05;
+
+private static final int MIN_RELIABLE_CASES = 20;
 
     /**
      * Chooses the organs, unless the run names them, and judges their masks. Equal arguments give equal results.
@@ -67,9 +69,10 @@ public record OrganChoice(
                 .toList();
         var check =
                 new MaskCheck(run, few, IntStream.range(0, few.size()).boxed().toList(), limits);
-        Map<Set<Integer>, Candidate> tried = new HashMap<>();
+        int count = run.asksForVolumes() ? SEARCH_VOLUMES : SEARCH_CASES;
+Map<Set<Integer>, Candidate> tried = new HashMap<>();
         Function<Set<Integer>, Candidate> trial = organs -> new Candidate(
-                organs, new MaskTrial(new FramedMaskModel(few, run, organs, seed)::sample, check, SEARCH_MASKS));
+                organs, new MaskTrial(new FramedMaskModel(few, run, organs, seed)::sample, check, count));
 
         Candidate best = tried.computeIfAbsent(check.classes(), trial);
         // The nested classes of a tumour improve only if they change together.
@@ -94,7 +97,12 @@ public record OrganChoice(
                 .collect(Collectors.joining(", "));
     }
 
-    private record Candidate(Set<Integer> organs, MaskTrial trial) {
+    /** Whether there are enough cases to trust an absence of faults. An atlas of few cases lies near each of them. */
+public boolean isReliable() {
+return model.sources().size() >= MIN_RELIABLE_CASES;
+}
+
+private record Candidate(Set<Integer> organs, MaskTrial trial) {
         boolean isPoor(int k) {
             return trial.cost(k) > GOOD_COST;
         }

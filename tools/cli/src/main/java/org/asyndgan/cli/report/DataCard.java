@@ -129,9 +129,14 @@ record DataCard(
                 + copies(first.origin());
     }
 
-    private String maskPrivacy() {
+    /** Whether the masks are those of {@code generate --masks}. */
+private boolean areSupplied() {
+return run.generator().realMasks() && !appendix.isEmpty();
+}
+
+private String maskPrivacy() {
         boolean areNew = !run.generator().realMasks();
-        if (!areNew && !appendix.isEmpty()) {
+        if (areSupplied()) {
             return SUPPLIED_MASKS + (run.image().body() ? BLENDED_BODY : "");
         }
         return (areNew ? NEW_MASKS : REAL_MASKS) + (run.image().body() ? BODY : "");
@@ -184,8 +189,8 @@ record DataCard(
         StringBuilder table =
                 new StringBuilder("| exported value | original label value | name |\n| --- | --- | --- |\n");
         for (int k = 0; k < run.image().labels().size(); k++) {
-            boolean isSupplied = run.generator().realMasks() && !appendix.isEmpty();
-            int exported = isSupplied ? run.image().labels().get(k) : k;
+            
+            int exported = areSupplied() ? run.image().labels().get(k) : k;
             table.append("| " + exported + " | " + run.image().labels().get(k) + " | "
                     + NnUNetLabels.name(run, k).replace("|", "\\|") + " |\n");
         }
