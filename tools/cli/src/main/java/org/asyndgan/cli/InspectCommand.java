@@ -72,7 +72,7 @@ public final class InspectCommand implements Callable<Integer> {
     private final RunFlags flags = RunFlags.ofPlan(
             Preset.DEFAULT,
             RunSettings.DEFAULT.values().keySet().stream()
-                    .filter(path -> !path.startsWith("image.") && !path.equals("generator.organs"))
+                    .filter(path -> !path.matches("image\\..*|generator\\.(organs|realMasks)"))
                     .toArray(String[]::new));
 
     @Override
@@ -99,7 +99,7 @@ public final class InspectCommand implements Callable<Integer> {
         if (!serious.isEmpty()) {
             out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }
-        if (PatientMinimum.isMetBy(summary.cases(Split.TRAIN))) {
+        if (!run.generator().realMasks() && PatientMinimum.isMetBy(summary.cases(Split.TRAIN))) {
             MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(), out);
         }
         if (profile == null) {

@@ -535,7 +535,8 @@ class SiteProfilesTest {
     private String[] inspecting(Path data, String... flags) {
         boolean writesSheet = Stream.of(flags).noneMatch(flag -> flag.startsWith("--profile"));
         Stream<String> sheet = writesSheet ? Stream.of("--sheet=" + folder.resolve("sheet.png")) : Stream.of();
-        return Stream.concat(Stream.of("inspect", "--data=" + data), Stream.concat(sheet, Stream.of(flags)))
+        // With real masks, no time is spent on trying new ones.
+return Stream.concat(Stream.of("inspect", "--data=" + data, "--generator-real-masks"), Stream.concat(sheet, Stream.of(flags)))
                 .toArray(String[]::new);
     }
 
