@@ -25,7 +25,7 @@ class AuditCommandTest {
     @Test
     void linkageAveragesEachAttackOverFiveSplits() {
         assertThat(audit(0, "linkage", DATA, "--image-size=32"))
-                .contains("Organs in new masks: none;")
+                .contains("as a lesion (score ")
                 .containsPattern("labels, aligned: span \\| 0\\.\\d\\d \\|.*\\| 5 \\|")
                 .contains("labels, upright: best");
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.generator.algorithm.shape;
 
+import org.asyndgan.base.LazyList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -64,9 +65,8 @@ private static final int MIN_RELIABLE_CASES = 20;
     private static Set<Integer> search(List<CaseMask> cases, MaskLimits limits, RunSettings run, Seed seed) {
         List<Integer> order =
                 IntStream.of(seed.permutation(cases.size())).boxed().toList();
-        List<CaseMask> few = CaseChoice.covering(cases, order, SEARCH_CASES).stream()
-                .map(cases::get)
-                .toList();
+        List<Integer> chosen = CaseChoice.covering(cases, order, SEARCH_CASES);
+List<CaseMask> few = new LazyList<>(chosen.size(), i -> cases.get(chosen.get(i)));
         var check =
                 new MaskCheck(run, few, IntStream.range(0, few.size()).boxed().toList(), limits);
         int count = run.asksForVolumes() ? SEARCH_VOLUMES : SEARCH_CASES;
