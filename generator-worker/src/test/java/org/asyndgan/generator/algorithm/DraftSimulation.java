@@ -71,7 +71,8 @@ class DraftSimulation {
             LabelMap.generate(SIDE, SIDE, 2, p -> Math.abs(p / SIDE - 8) < 3 && Math.abs(p % SIDE - 8) < 3 ? 1 : 0);
 
     private RunSettings run = RunSettings.DEFAULT
-            .with(Map.of("steps", 18, "image.size", SIDE, "image.symmetry", "NONE", "generator.realMasks", true)).with("generator.organs", List.of(0))
+            .with(Map.of("steps", 18, "image.size", SIDE, "image.symmetry", "NONE", "generator.realMasks", true))
+            .with("generator.organs", List.of(0))
             .with(Map.of("draft.steps", 12, "draft.width", 8, "generator.width", 4, "generator.samples", 4));
 
     private final MemoryLog log = new MemoryLog(Runnable::run);

@@ -93,8 +93,10 @@ final class MaskRehearsal {
     private String describe(String remedy) {
         OrganChoice choice = new DatasetPlanner(run, library, MaskProgress.NONE)
                 .rehearse(run.weighting().weigh(images), remedy);
-        return "New masks: " + choice.describe()
-                + ". A real patient scores 1; --generator-organs overrides the choice." + (choice.isReliable() ? "" : " Warning: with so few cases, wrong shapes can pass. Look at the masks of the data set.");
+        return "New masks: " + choice.describe() + ". A real patient scores 1; --generator-organs overrides the choice."
+                + (choice.isReliable()
+                        ? ""
+                        : " Warning: with so few cases, wrong shapes can pass. Look at the masks of the data set.");
     }
 
     private static String withRealMasks(List<String> arguments) {

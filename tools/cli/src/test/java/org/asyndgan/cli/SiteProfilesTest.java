@@ -536,7 +536,9 @@ class SiteProfilesTest {
         boolean writesSheet = Stream.of(flags).noneMatch(flag -> flag.startsWith("--profile"));
         Stream<String> sheet = writesSheet ? Stream.of("--sheet=" + folder.resolve("sheet.png")) : Stream.of();
         // With real masks, no time is spent on trying new ones.
-return Stream.concat(Stream.of("inspect", "--data=" + data, "--generator-real-masks"), Stream.concat(sheet, Stream.of(flags)))
+        return Stream.concat(
+                        Stream.of("inspect", "--data=" + data, "--generator-real-masks"),
+                        Stream.concat(sheet, Stream.of(flags)))
                 .toArray(String[]::new);
     }
 

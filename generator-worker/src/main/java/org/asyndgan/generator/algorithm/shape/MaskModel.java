@@ -40,6 +40,11 @@ public final class MaskModel {
 
     private static final int ATTEMPTS = 6;
 
+/** Body and organs are sampled up to this often, until at most this share of the organs lies outside. */
+private static final int BODY_ATTEMPTS = 8;
+
+private static final double MAX_OUTSIDE = 0.03;
+
     /** A depth that this many cases share identifies none of them. */
     private static final int COMMON_DEPTH = 8;
 
@@ -169,8 +174,7 @@ public final class MaskModel {
         int depth = depth(template, random);
         CaseMask framed = new CaseMask(real.packed(), view);
         for (int i = 0; i < ATTEMPTS; i++) {
-            Voxels mask = new Voxels(depth, view.height(), view.width());
-            paintOrgans(mask, atlases, wanted, random);
+            Voxels mask = organsInBody(depth, view, atlases, wanted, random);
             donors.replace(template, pieces, mask, random);
             CaseMask packed = mask.packLike(framed);
             if (!isReal(packed)) {
@@ -189,7 +193,23 @@ public final class MaskModel {
                                 .count()));
     }
 
-    private void paintOrgans(Voxels mask, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
+    /** The body has its own deformation, and can miss the organs. Returns the first pair that fits, or the best. */
+private Voxels organsInBody(int depth, FieldOfView view, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
+Voxels best = null;
+double lowest = Double.POSITIVE_INFINITY;
+for (int i = 0; i < BODY_ATTEMPTS && lowest > MAX_OUTSIDE; i++) {
+Voxels mask = new Voxels(depth, view.height(), view.width());
+double outside = paintOrgans(mask, atlases, wanted, random);
+if (outside < lowest) {
+lowest = outside;
+best = mask;
+}
+}
+return best;
+}
+
+/** Returns the share of the organs' voxels that lie outside the body; 0 unless there are both. */
+private double paintOrgans(Voxels mask, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
         Seed signs = Stream.generate(() -> new Seed(random.nextLong()))
                 .limit(POSES)
                 .min(Comparator.comparingLong(seed -> atlases.stream()
@@ -198,7 +218,12 @@ public final class MaskModel {
                 .orElseThrow();
         IntUnaryOperator becomes = k ->
                 wanted.get(k) ? k : k != anatomy.body && wanted.get(anatomy.enclosing(k)) ? anatomy.enclosing(k) : 0;
-        atlases.forEach(atlas -> atlas.paint(mask, becomes, signs, random));
+        int body = 0;
+for (Atlas atlas : atlases) {
+body = mask.countAbove(0);
+atlas.paint(mask, becomes, signs, random);
+}
+return body == 0 ? 0 : (mask.countAbove(0) - body) / Math.max(1.0, mask.countAbove(anatomy.body));
     }
 
     /** Whether a real case has this mask. A body that fills the image and has no labels shows as little as an empty one. */

@@ -86,7 +86,16 @@ final class Voxels {
         return next < 0 || next >= length(axis) ? -1 : index + step * stride;
     }
 
-    /** The extent of each class. That of the background is empty. */
+    /** The number of voxels whose class is above k. */
+int countAbove(int k) {
+int count = 0;
+for (byte label : labels) {
+count += label > k ? 1 : 0;
+}
+return count;
+}
+
+/** The extent of each class. That of the background is empty. */
     Extent[] extents(int classes) {
         return extents(classes, k -> k == 0 ? -1 : k);
     }

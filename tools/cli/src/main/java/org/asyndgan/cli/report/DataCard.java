@@ -130,11 +130,11 @@ record DataCard(
     }
 
     /** Whether the masks are those of {@code generate --masks}. */
-private boolean areSupplied() {
-return run.generator().realMasks() && !appendix.isEmpty();
-}
+    private boolean areSupplied() {
+        return run.generator().realMasks() && !appendix.isEmpty();
+    }
 
-private String maskPrivacy() {
+    private String maskPrivacy() {
         boolean areNew = !run.generator().realMasks();
         if (areSupplied()) {
             return SUPPLIED_MASKS + (run.image().body() ? BLENDED_BODY : "");
@@ -189,7 +189,7 @@ private String maskPrivacy() {
         StringBuilder table =
                 new StringBuilder("| exported value | original label value | name |\n| --- | --- | --- |\n");
         for (int k = 0; k < run.image().labels().size(); k++) {
-            
+
             int exported = areSupplied() ? run.image().labels().get(k) : k;
             table.append("| " + exported + " | " + run.image().labels().get(k) + " | "
                     + NnUNetLabels.name(run, k).replace("|", "\\|") + " |\n");

@@ -25,7 +25,11 @@ class SameRunFileTest {
         for (String site : List.of("mercy", "north")) {
             Path images = folder.resolve("data").resolve(site);
             Squares.write(images, 256, 7, new SplittableRandom(site.hashCode()));
-            succeed("inspect", "--generator-real-masks", "--data=" + images, "--profile=" + folder.resolve(site + ".json"));
+            succeed(
+                    "inspect",
+                    "--generator-real-masks",
+                    "--data=" + images,
+                    "--profile=" + folder.resolve(site + ".json"));
         }
 
         Path planned = folder.resolve("planned.json");
