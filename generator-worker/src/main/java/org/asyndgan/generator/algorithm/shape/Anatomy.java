@@ -80,6 +80,18 @@ final class Anatomy {
                         .toList();
     }
 
+    /** Extends the body by one voxel around each organ that the real bodies enclose. A coarse body lacks details such as a chin. */
+    void coverOrgans(Voxels mask) {
+        BitSet enclosed = organs.stream()
+                .filter(k -> share(k, other -> other > 0) > ENCLOSED)
+                .collect(BitSet::new, BitSet::set, BitSet::or);
+        for (int p = 0; p < mask.labels.length; p++) {
+            if (mask.labels[p] > body && enclosed.get(mask.labels[p])) {
+                mask.forNeighbours(p, next -> mask.labels[next] = (byte) Math.max(body, mask.labels[next]));
+            }
+        }
+    }
+
     /** The organ that takes the place of a missing one because it encloses it, or 0. */
     int enclosing(int k) {
         return organs.stream()

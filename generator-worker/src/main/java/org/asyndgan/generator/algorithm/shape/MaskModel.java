@@ -40,10 +40,10 @@ public final class MaskModel {
 
     private static final int ATTEMPTS = 6;
 
-/** Body and organs are sampled up to this often, until at most this share of the organs lies outside. */
-private static final int BODY_ATTEMPTS = 8;
+    /** Body and organs are sampled up to this often, until at most this share of the organs lies outside. */
+    private static final int BODY_ATTEMPTS = 8;
 
-private static final double MAX_OUTSIDE = 0.03;
+    private static final double MAX_OUTSIDE = 0.1;
 
     /** A depth that this many cases share identifies none of them. */
     private static final int COMMON_DEPTH = 8;
@@ -194,22 +194,27 @@ private static final double MAX_OUTSIDE = 0.03;
     }
 
     /** The body has its own deformation, and can miss the organs. Returns the first pair that fits, or the best. */
-private Voxels organsInBody(int depth, FieldOfView view, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
-Voxels best = null;
-double lowest = Double.POSITIVE_INFINITY;
-for (int i = 0; i < BODY_ATTEMPTS && lowest > MAX_OUTSIDE; i++) {
-Voxels mask = new Voxels(depth, view.height(), view.width());
-double outside = paintOrgans(mask, atlases, wanted, random);
-if (outside < lowest) {
-lowest = outside;
-best = mask;
-}
-}
-return best;
-}
+    private Voxels organsInBody(
+            int depth, FieldOfView view, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
+        Voxels best = null;
+        double lowest = Double.POSITIVE_INFINITY;
+        for (int i = 0; i < BODY_ATTEMPTS && lowest > MAX_OUTSIDE; i++) {
+            Voxels mask = new Voxels(depth, view.height(), view.width());
+            double outside = paintOrgans(mask, atlases, wanted, random);
+            if (outside < lowest) {
+                lowest = outside;
+                best = mask;
+            }
+        }
+        // A larger miss stays uncovered, so that the checks see it.
+        if (lowest > 0 && lowest <= MAX_OUTSIDE) {
+            anatomy.coverOrgans(best);
+        }
+        return best;
+    }
 
-/** Returns the share of the organs' voxels that lie outside the body; 0 unless there are both. */
-private double paintOrgans(Voxels mask, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
+    /** Returns the share of the organs' voxels that lie outside the body; 0 unless there are both. */
+    private double paintOrgans(Voxels mask, List<Atlas> atlases, BitSet wanted, SplittableRandom random) {
         Seed signs = Stream.generate(() -> new Seed(random.nextLong()))
                 .limit(POSES)
                 .min(Comparator.comparingLong(seed -> atlases.stream()
@@ -219,11 +224,11 @@ private double paintOrgans(Voxels mask, List<Atlas> atlases, BitSet wanted, Spli
         IntUnaryOperator becomes = k ->
                 wanted.get(k) ? k : k != anatomy.body && wanted.get(anatomy.enclosing(k)) ? anatomy.enclosing(k) : 0;
         int body = 0;
-for (Atlas atlas : atlases) {
-body = mask.countAbove(0);
-atlas.paint(mask, becomes, signs, random);
-}
-return body == 0 ? 0 : (mask.countAbove(0) - body) / Math.max(1.0, mask.countAbove(anatomy.body));
+        for (Atlas atlas : atlases) {
+            body = mask.countAbove(0);
+            atlas.paint(mask, becomes, signs, random);
+        }
+        return body == 0 ? 0 : (mask.countAbove(0) - body) / Math.max(1.0, mask.countAbove(anatomy.body));
     }
 
     /** Whether a real case has this mask. A body that fills the image and has no labels shows as little as an empty one. */

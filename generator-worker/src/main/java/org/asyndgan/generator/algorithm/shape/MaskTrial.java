@@ -24,7 +24,7 @@ import org.asyndgan.imaging.mask.MaskMeasures;
 final class MaskTrial {
     private static final double MAX_SCORE = 1.25;
     private static final double MAX_SIZE_RATIO = 1.5;
-private static final double MAX_THICKNESS_RATIO = 1.35;
+    private static final double MAX_THICKNESS_RATIO = 1.35;
     private static final double MAX_PIECES_RATIO = 1.25;
     private static final double MIN_PASSED = 0.2;
 
@@ -35,7 +35,7 @@ private static final double MAX_THICKNESS_RATIO = 1.35;
     private static final int SPARE_VOXELS = 10;
 
     private static final int SPARE_PIECES = 3;
-private static final double SPARE_THICKNESS = 0.5;
+    private static final double SPARE_THICKNESS = 0.5;
     private static final double SPARE_EXPOSURE = 0.1;
 
     /** The weight of volume, thickness and pieces in the cost, where the score has 1. */
@@ -124,8 +124,11 @@ private static final double SPARE_THICKNESS = 0.5;
     private Optional<String> fault(int k) {
         Ratios ratios = byClass.get(k);
         if (check.plausibility(k).hasScale() && ratios.score.mean() > 1 && ratios.score.isBeyond(MAX_SCORE)) {
-            return Optional.of(
-                    String.format(Locale.ROOT, "scores %.2f, where a real patient scores 1 and the limit is %.2f", ratios.score.mean(), MAX_SCORE));
+            return Optional.of(String.format(
+                    Locale.ROOT,
+                    "scores %.2f, where a real patient scores 1 and the limit is %.2f",
+                    ratios.score.mean(),
+                    MAX_SCORE));
         }
         if (ratios.volume.isBeyond(MAX_SIZE_RATIO)) {
             return Optional.of(ratios.volume.mean() < 1 ? "is too small" : "is too large");
@@ -177,7 +180,5 @@ private static final double SPARE_THICKNESS = 0.5;
             double error = Statistics.deviation(logs, log -> log) / Math.sqrt(Math.max(1, templates.size() - 1));
             return Statistics.logRatio(mean(), 1) - error > StrictMath.log(factor);
         }
-
-        
     }
 }

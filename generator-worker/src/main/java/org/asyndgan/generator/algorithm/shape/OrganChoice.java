@@ -1,6 +1,5 @@
 package org.asyndgan.generator.algorithm.shape;
 
-import org.asyndgan.base.LazyList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -44,7 +44,7 @@ public record OrganChoice(
 
     private static final double MIN_GAIN = 0.05;
 
-private static final int MIN_RELIABLE_CASES = 20;
+    private static final int MIN_RELIABLE_CASES = 20;
 
     /**
      * Chooses the organs, unless the run names them, and judges their masks. Equal arguments give equal results.
@@ -66,13 +66,13 @@ private static final int MIN_RELIABLE_CASES = 20;
         List<Integer> order =
                 IntStream.of(seed.permutation(cases.size())).boxed().toList();
         List<Integer> chosen = CaseChoice.covering(cases, order, SEARCH_CASES);
-List<CaseMask> few = new LazyList<>(chosen.size(), i -> cases.get(chosen.get(i)));
+        List<CaseMask> few = new LazyList<>(chosen.size(), i -> cases.get(chosen.get(i)));
         var check =
                 new MaskCheck(run, few, IntStream.range(0, few.size()).boxed().toList(), limits);
         int count = run.asksForVolumes() ? SEARCH_VOLUMES : SEARCH_CASES;
-Map<Set<Integer>, Candidate> tried = new HashMap<>();
-        Function<Set<Integer>, Candidate> trial = organs -> new Candidate(
-                organs, new MaskTrial(new FramedMaskModel(few, run, organs, seed)::sample, check, count));
+        Map<Set<Integer>, Candidate> tried = new HashMap<>();
+        Function<Set<Integer>, Candidate> trial = organs ->
+                new Candidate(organs, new MaskTrial(new FramedMaskModel(few, run, organs, seed)::sample, check, count));
 
         Candidate best = tried.computeIfAbsent(check.classes(), trial);
         // The nested classes of a tumour improve only if they change together.
@@ -98,11 +98,11 @@ Map<Set<Integer>, Candidate> tried = new HashMap<>();
     }
 
     /** Whether there are enough cases to trust an absence of faults. An atlas of few cases lies near each of them. */
-public boolean isReliable() {
-return model.sources().size() >= MIN_RELIABLE_CASES;
-}
+    public boolean isReliable() {
+        return model.sources().size() >= MIN_RELIABLE_CASES;
+    }
 
-private record Candidate(Set<Integer> organs, MaskTrial trial) {
+    private record Candidate(Set<Integer> organs, MaskTrial trial) {
         boolean isPoor(int k) {
             return trial.cost(k) > GOOD_COST;
         }

@@ -87,15 +87,15 @@ final class Voxels {
     }
 
     /** The number of voxels whose class is above k. */
-int countAbove(int k) {
-int count = 0;
-for (byte label : labels) {
-count += label > k ? 1 : 0;
-}
-return count;
-}
+    int countAbove(int k) {
+        int count = 0;
+        for (byte label : labels) {
+            count += label > k ? 1 : 0;
+        }
+        return count;
+    }
 
-/** The extent of each class. That of the background is empty. */
+    /** The extent of each class. That of the background is empty. */
     Extent[] extents(int classes) {
         return extents(classes, k -> k == 0 ? -1 : k);
     }

@@ -182,6 +182,22 @@ class MaskModelTest {
     }
 
     @Test
+    void keepsAnOrganBeneathTheSkin() {
+        List<LabelMap> necks = masks(random -> {
+                    Ellipse body = Ellipse.sample(24, 24, 1, 18, random);
+                    return LabelMap.generate(
+                            SIDE,
+                            SIDE,
+                            3,
+                            p -> body.distance(p) < 0.95 && p % SIDE < 16 ? 2 : body.distance(p) < 1 ? 1 : 0);
+                })
+                .subList(0, 10);
+
+        // There are two new masks per real one.
+        assertThat(contacts(mix(necks, true, 2), 2, 0)).isLessThanOrEqualTo(2 * contacts(necks, 2, 0));
+    }
+
+    @Test
     void keepsABodyThatFillsTheImage() {
         LabelMap full = LabelMap.generate(16, 16, 3, p -> 1);
 
