@@ -207,7 +207,7 @@ public final class MaskModel {
             }
         }
         // A larger miss stays uncovered, so that the checks see it.
-        if (lowest > 0 && lowest <= MAX_OUTSIDE) {
+        if (atlases.size() > 1 && lowest <= MAX_OUTSIDE) {
             anatomy.coverOrgans(best);
         }
         return best;

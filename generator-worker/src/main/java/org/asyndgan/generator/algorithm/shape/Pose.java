@@ -34,11 +34,6 @@ final class Pose {
         return spread[axis];
     }
 
-    /** The radius of gyration within the slices. */
-    double radius() {
-        return Math.sqrt(spread[1] * spread[1] + spread[2] * spread[2]);
-    }
-
     /** The product of the spreads, which is proportional to the volume. */
     double size() {
         return spread[0] * spread[1] * spread[2];
