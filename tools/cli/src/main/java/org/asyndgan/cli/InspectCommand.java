@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -99,8 +98,8 @@ public final class InspectCommand implements Callable<Integer> {
         if (!serious.isEmpty()) {
             out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }
-        if (!run.generator().realMasks() && PatientMinimum.isMetBy(summary.cases(Split.TRAIN))) {
-            MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(), out);
+        if (!run.generator().realMasks() && summary.cases(Split.TRAIN) > 0) {
+            MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(serious), out);
         }
         if (profile == null) {
             writeSheet(folder, run);
@@ -113,12 +112,15 @@ public final class InspectCommand implements Callable<Integer> {
     }
 
     /** The arguments with which {@code train} reads the data as this command has. */
-    private List<String> trainArguments() {
+    private List<String> trainArguments(List<Warning> serious) {
         List<String> arguments = new ArrayList<>(List.of("train", "--run=first"));
         for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
             if (!Set.of("--sheet", "--profile", "--withhold-statistics").contains(option.longestName())) {
                 option.originalStringValues().forEach(value -> arguments.add(option.longestName() + "=" + value));
             }
+        }
+        if (!serious.isEmpty()) {
+            arguments.add(Warning.flagToAccept(serious).replace(' ', '='));
         }
         return arguments;
     }

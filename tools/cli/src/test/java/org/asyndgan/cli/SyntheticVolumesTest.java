@@ -79,13 +79,15 @@ class SyntheticVolumesTest {
             String split = patient < 12 ? "Tr" : "Ts";
             TestVolume.Values labels = labels(patient);
             int tissue = patient % 2 == 0 ? 500 + 15 * patient : 200 + 5 * patient;
+            int[] texture = new Random(patient).ints(8 * 8, 0, 144).toArray();
             TestVolume.of(SIZE, SPACING, labels).write(site.resolve("labels" + split + "/p" + patient + ".nii"));
             TestVolume.of(
                             SIZE,
                             SPACING,
                             (x, y, z) -> Math.hypot(x - 24, y - 24) > 20
                                     ? 0
-                                    : noise.nextInt(40) + (labels.at(x, y, z) > 0 ? 1000 : tissue + 3 * x))
+                                    : noise.nextInt(40)
+                                            + (labels.at(x, y, z) > 0 ? 1000 : tissue + texture[y / 6 * 8 + x / 6]))
                     .write(site.resolve("images" + split + "/p" + patient + "_0000.nii"));
         }
         DatasetFolder data = DatasetFolder.open(shared.resolve("data"));

@@ -17,6 +17,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.shape.MaskCheck;
+import org.asyndgan.generator.algorithm.shape.Misfit;
 import org.asyndgan.generator.algorithm.shape.OrganChoice;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.mask.MaskComparison;
@@ -49,6 +50,7 @@ final class CheckedMasks {
     private final MaskTally real;
     private final MaskTally made;
     private final Map<String, Integer> faultCounts = new TreeMap<>();
+    private final List<Misfit> misfits = new ArrayList<>();
     private long attempts;
 
     /** The {@code model} returns a new mask for the index of a template and the number of an attempt. */
@@ -66,7 +68,7 @@ final class CheckedMasks {
      *
      * @param substitutes the templates that may stand in for one whose masks keep failing
      * @param store keeps a mask, and returns what reads it again
-     * @param advice what the user can do if there are no good masks
+     * @param advice what the user can do if there are no good masks, given all attempts
      * @throws CodedException ADG-312 if too many masks fail
      */
     List<Mask> sample(
@@ -74,7 +76,7 @@ final class CheckedMasks {
             List<Integer> substitutes,
             Function<CaseMask, Supplier<CaseMask>> store,
             MaskProgress progress,
-            String advice) {
+            Function<List<Misfit>, String> advice) {
         List<Supplier<CaseMask>> masks = new ArrayList<>();
         List<Integer> followed = new ArrayList<>();
         Runnable report = () -> progress.report(masks.size(), chosen.size());
@@ -110,6 +112,7 @@ final class CheckedMasks {
             int followed = pool.get(random.nextInt(pool.size()));
             CaseMask mask = model.apply(followed, attempts++);
             MaskCheck.Result result = check.apply(mask, followed);
+            misfits.add(new Misfit(followed, result.faults().size()));
             if (result.faults().isEmpty()) {
                 made.add(result.made());
                 return Optional.of(new Mask(mask, followed));
@@ -119,14 +122,15 @@ final class CheckedMasks {
         return Optional.empty();
     }
 
-    private CodedException refusal(String subject, String advice) {
+    private CodedException refusal(String subject, Function<List<Misfit>, String> advice) {
         String faults = faultCounts.keySet().stream()
                 .sorted(Comparator.comparing(faultCounts::get).reversed())
                 .limit(DatasetPlanner.REPORTED_FAULTS)
                 .map(fault -> fault + " in " + faultCounts.get(fault))
                 .collect(Collectors.joining("; "));
         return new CodedException(
-                ErrorCode.MASKS_UNLIKE_REAL, subject + " resemble the real ones: " + faults + ". " + advice);
+                ErrorCode.MASKS_UNLIKE_REAL,
+                subject + " resemble the real ones: " + faults + ". " + advice.apply(misfits));
     }
 
     /** Compares the sampled masks with the chosen templates, in each class that those have. */

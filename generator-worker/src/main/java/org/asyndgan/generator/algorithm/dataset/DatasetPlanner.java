@@ -16,6 +16,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.generator.algorithm.shape.FramedMaskModel;
+import org.asyndgan.generator.algorithm.shape.Misfit;
 import org.asyndgan.generator.algorithm.shape.OrganChoice;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
@@ -36,7 +37,7 @@ public final class DatasetPlanner {
     static final int REPORTED_FAULTS = 3;
 
     private static final String PLAN_AGAIN =
-            "repeat your `./asyndgan plan` command with a new --run and --generator-real-masks";
+            "repeat your `./asyndgan plan` or `train` command with a new --run and --generator-real-masks";
 
     private static final Set<ErrorCode> REFUSALS =
             Set.of(ErrorCode.TOO_FEW_MASK_PATIENTS, ErrorCode.CLASS_LOST, ErrorCode.MASKS_UNLIKE_REAL);
@@ -78,7 +79,7 @@ public final class DatasetPlanner {
 
     /**
      * Plans the examples of the generator file, whose masks are new even if those of the data set are real. If the sites
-     * have allowed real masks and no good new ones can be made, the examples are unchecked and the plan has no limits.
+     * have allowed real masks and no good new ones can be made, the examples have only bodies and the plan has no limits.
      */
     DatasetPlan examples(Map<SiteId, Double> shares) {
         if (!run.generator().realMasks()) {
@@ -92,7 +93,9 @@ public final class DatasetPlanner {
                 throw e;
             }
             var model = new FramedMaskModel(reporting(layout), sizes(layout), run, Set.of(), seed());
-            return unchecked(layout, i -> model.sample(layout.chosen().get(i), i));
+            return unchecked(layout, i -> model.sample(layout.chosen().get(i), i)
+                    .map(slice ->
+                            slice.mapped(k -> Math.min(k, run.classLayout().firstLabelled() - 1))));
         }
     }
 
@@ -109,7 +112,7 @@ public final class DatasetPlanner {
     public void requireSuitable(Set<SiteId> sites) {
         RealMasks real = RealMasks.of(run, library, sites);
         if (!run.generator().realMasks()) {
-            real.requireEnoughPatients(run);
+            real.requireEnoughPatients(run, advice(PLAN_AGAIN));
         }
     }
 
@@ -137,12 +140,16 @@ public final class DatasetPlanner {
         OrganChoice choice = choose(layout, PLAN_AGAIN);
         var checked = new CheckedMasks(run, layout.templates(), choice.check(), choice.model()::sample);
         List<CheckedMasks.Mask> masks = checked.sample(
-                layout.chosen(), indices(layout.real().all()), library::keep, this::report, advice(PLAN_AGAIN));
+                layout.chosen(),
+                indices(layout.real().all()),
+                library::keep,
+                this::report,
+                misfits -> worstSite(misfits, layout.real()) + advice(PLAN_AGAIN));
         return planOf(layout, masks, checked.comparison(choice), Optional.of(choice.limits()));
     }
 
     private OrganChoice choose(Layout layout, String remedy) {
-        layout.real().requireEnoughPatients(run);
+        layout.real().requireEnoughPatients(run, advice(remedy));
         requireEveryClass(layout);
         made = 0;
         OrganChoice choice = OrganChoice.of(reporting(layout), sizes(layout), run, seed());
@@ -154,9 +161,23 @@ public final class DatasetPlanner {
             throw new CodedException(
                     ErrorCode.MASKS_UNLIKE_REAL,
                     "No plausible new masks can be made for these labels: with " + sorting + ", " + faults + ". "
-                            + advice(remedy));
+                            + worstSite(choice.misfits(), layout.real()) + advice(remedy));
         }
         return choice;
+    }
+
+    /** This is no proof, because a new mask also takes shapes from other sites' cases. */
+    private static String worstSite(List<Misfit> misfits, RealMasks real) {
+        Map<SiteId, Double> bySite = misfits.stream()
+                .collect(Collectors.groupingBy(
+                        misfit -> real.siteOf(misfit.template()),
+                        TreeMap::new,
+                        Collectors.averagingDouble(Misfit::amount)));
+        SiteId worst =
+                Collections.max(bySite.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return real.bySite().size() == 1
+                ? ""
+                : "The masks that follow site " + worst + " fit worst, so look for wrong labels there first. ";
     }
 
     private static String advice(String remedy) {

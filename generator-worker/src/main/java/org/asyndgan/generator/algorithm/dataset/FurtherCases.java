@@ -63,7 +63,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
         // The examples are no patients, so a mask may come near them.
         var check = new MaskCheck(run, file.masks(), List.of(), limits);
         return new CheckedMasks(run, templates, check, model::sample)
-                .sample(chosen, candidates, mask -> () -> mask, progress, ADVICE).stream()
+                .sample(chosen, candidates, mask -> () -> mask, progress, misfits -> ADVICE).stream()
                         .map(mask -> new Case(mask.labels(), styleOf(mask.template())))
                         .toList();
     }

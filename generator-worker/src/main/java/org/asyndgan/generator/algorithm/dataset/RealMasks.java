@@ -156,14 +156,13 @@ record RealMasks(
     }
 
     /** Fails with ADG-310 if new masks, or one of their classes, would come from too few patients. */
-    void requireEnoughPatients(RunSettings run) {
+    void requireEnoughPatients(RunSettings run, String advice) {
         if (!PatientMinimum.isMetBy(patients.get(0))) {
             throw new CodedException(
                     ErrorCode.TOO_FEW_MASK_PATIENTS,
                     "New masks need at least " + PatientMinimum.COUNT + " training patients, but the sites "
                             + bySite.keySet() + " have fewer, whose shapes could be recognised. Add"
-                            + " patients or sites, or start a new run with --generator-real-masks if the real masks"
-                            + " may be published.");
+                            + " patients or sites. " + advice);
         }
         BitSet classes = new BitSet();
         all().forEach(mask -> classes.or(mask.foregroundClasses()));
@@ -182,8 +181,7 @@ record RealMasks(
                     "New masks need at least " + PatientMinimum.COUNT + " training patients with class "
                             + run.className(k) + ", but the sites " + bySite.keySet()
                             + " have fewer, whose shapes would be copied or lost. Annotate it in more patients, or start a new"
-                            + " run without the class (" + without + "), or with --generator-real-masks if the real"
-                            + " masks may be published.");
+                            + " run without the class (" + without + "). " + advice);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.mask.MaskMeasures;
 
@@ -46,6 +47,7 @@ final class MaskTrial {
     private final MaskCheck check;
     private final List<MaskCheck.Result> results = new ArrayList<>();
     private final Map<Integer, Ratios> byClass = new TreeMap<>();
+    private final List<Misfit> misfits = new ArrayList<>();
 
     /** Follows up to {@code count} templates, and few ones repeatedly. The model returns one for the index of a template and a number. */
     MaskTrial(BiFunction<Integer, Long, CaseMask> model, MaskCheck check, int count) {
@@ -64,6 +66,7 @@ final class MaskTrial {
     private void add(CaseMask mask, int template) {
         MaskCheck.Result result = check.apply(mask, template);
         results.add(result);
+        double errorBefore = totalError();
         MaskMeasures made = result.made();
         MaskMeasures real = result.real();
         Outline.byClass(mask, check.run).forEach((k, outline) -> {
@@ -82,6 +85,19 @@ final class MaskTrial {
                     (double) made.pieces(k).count() + SPARE_PIECES,
                     (double) real.pieces(k).count() + SPARE_PIECES);
         });
+        misfits.add(new Misfit(template, result.faults().size() + totalError() - errorBefore));
+    }
+
+    private double totalError() {
+        return byClass.values().stream()
+                .flatMap(Ratios::all)
+                .flatMap(ratio -> ratio.logs.stream())
+                .mapToDouble(Math::abs)
+                .sum();
+    }
+
+    List<Misfit> misfits() {
+        return List.copyOf(misfits);
     }
 
     /** The score of each labelled class. */
@@ -153,7 +169,12 @@ final class MaskTrial {
     }
 
     /** The exposure is the share of a class's surface that touches the background. */
-    private record Ratios(Ratio score, Ratio volume, Ratio thickness, Ratio pieces, Ratio exposure) {}
+    private record Ratios(Ratio score, Ratio volume, Ratio thickness, Ratio pieces, Ratio exposure) {
+
+        Stream<Ratio> all() {
+            return Stream.of(score, volume, thickness, pieces, exposure);
+        }
+    }
 
     /** The ratios of one measure between new masks and their templates. */
     private static final class Ratio {

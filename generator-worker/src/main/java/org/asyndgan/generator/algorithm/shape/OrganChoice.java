@@ -23,6 +23,7 @@ import org.asyndgan.protocol.RunSettings;
  * @param check for the model's masks; not thread-safe
  * @param scores by labelled class: the distance of new masks from the nearest real one, over that of real masks
  * @param faults why even these masks are not plausible; empty if they are
+ * @param misfits one for each mask of the verdict
  */
 public record OrganChoice(
         Set<Integer> organs,
@@ -30,7 +31,8 @@ public record OrganChoice(
         MaskLimits limits,
         MaskCheck check,
         Map<Integer, Double> scores,
-        List<String> faults) {
+        List<String> faults,
+        List<Misfit> misfits) {
     /** Sortings are compared on this many real cases, with as many new pictures or fewer new volumes. */
     private static final int SEARCH_CASES = 32;
 
@@ -58,10 +60,10 @@ public record OrganChoice(
         var model = new FramedMaskModel(cases, sizesByPatient, run, organs, seed);
         var check = new MaskCheck(run, cases, model.sources(), limits);
         var trial = new MaskTrial(model::sample, check, VERDICT_MASKS);
-        return new OrganChoice(organs, model, limits, check, trial.scores(), trial.faults());
+        return new OrganChoice(organs, model, limits, check, trial.scores(), trial.faults(), trial.misfits());
     }
 
-    /** Starts with organs only, and changes one class at a time. K classes take at most K + 2 trials. */
+    /** Starts with the better of all organs and all lesions, and changes one class at a time. K classes take at most K + 2 trials. */
     private static Set<Integer> search(List<CaseMask> cases, MaskLimits limits, RunSettings run, Seed seed) {
         List<Integer> order =
                 IntStream.of(seed.permutation(cases.size())).boxed().toList();

@@ -21,7 +21,8 @@ final class Plausibility {
 
     private final Map<Integer, Outline> real;
     private final List<Integer> references;
-    private final Map<Integer, Double> realDistances = new HashMap<>();
+
+    private final Map<Integer, double[]> toReferences = new HashMap<>();
     private final double copyLimit;
 
     /** Takes the outlines of one or more cases by their index, in a random order. */
@@ -29,12 +30,52 @@ final class Plausibility {
         this.real = real;
         this.references = real.keySet().stream().limit(MAX_REFERENCES).toList();
         this.copyLimit = MUCH_NEARER
-                * references.stream().mapToDouble(this::realDistance).min().orElseThrow();
+                * Math.max(
+                        references.stream()
+                                .mapToDouble(this::realDistance)
+                                .min()
+                                .orElseThrow(),
+                        distanceBetweenClusters());
+    }
+
+    /**
+     * The least distance between tight clusters of cases, such as each patient's frames; 0 if there are too few clusters for
+     * them to be the patients. One patient with over a fifth of the cases hardly moves a score, but would otherwise set
+     * the limit for copies.
+     */
+    private double distanceBetweenClusters() {
+        if (!PatientMinimum.isMetBy(references.size())) {
+            return 0;
+        }
+        double clusters = 0;
+        double least = Double.POSITIVE_INFINITY;
+        for (int index : references) {
+            double[] sorted = distancesOf(index);
+            int siblings = sorted.length * 2 / 3;
+            while (siblings > 0 && sorted[siblings - 1] >= MUCH_NEARER * sorted[siblings]) {
+                siblings--;
+            }
+            clusters += 1.0 / (siblings + 1);
+            least = Math.min(least, sorted[siblings]);
+        }
+        return PatientMinimum.isMetBy(Math.round(clusters)) ? least : 0;
+    }
+
+    private double[] sortedDistances(Outline outline, int without) {
+        return references.stream()
+                .filter(index -> index != without)
+                .mapToDouble(index -> outline.distance(real.get(index)))
+                .sorted()
+                .toArray();
     }
 
     /** The distance from a real case to the nearest other patient, in pixels. */
     double realDistance(int index) {
-        return realDistances.computeIfAbsent(index, unused -> distance(real.get(index), index));
+        return nearestOtherPatient(distancesOf(index));
+    }
+
+    private double[] distancesOf(int index) {
+        return toReferences.computeIfAbsent(index, unused -> sortedDistances(real.get(index), index));
     }
 
     /**
@@ -45,11 +86,10 @@ final class Plausibility {
      * the same patient, for real and new outlines alike.
      */
     double distance(Outline outline, int template) {
-        double[] sorted = references.stream()
-                .filter(index -> index != template)
-                .mapToDouble(index -> outline.distance(real.get(index)))
-                .sorted()
-                .toArray();
+        return nearestOtherPatient(sortedDistances(outline, template));
+    }
+
+    private static double nearestOtherPatient(double[] sorted) {
         return DoubleStream.of(sorted)
                 .filter(distance -> distance >= MUCH_NEARER * sorted[sorted.length / PatientMinimum.COUNT])
                 .findFirst()

@@ -88,7 +88,7 @@ class CheckedMasksTest {
     private static List<CheckedMasks.Mask> checked(List<CaseMask> real, BiFunction<Integer, Long, CaseMask> model) {
         var check = new MaskCheck(RUN, real, List.of(), MaskLimits.of(real, false));
         return new CheckedMasks(RUN, new Templates(real), check, model)
-                .sample(ALL, ALL, mask -> () -> mask, MaskProgress.NONE, "Advice.");
+                .sample(ALL, ALL, mask -> () -> mask, MaskProgress.NONE, misfits -> "Advice.");
     }
 
     private static CaseMask withLesions(int count, int side) {

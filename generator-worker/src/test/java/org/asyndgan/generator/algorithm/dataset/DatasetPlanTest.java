@@ -1,6 +1,7 @@
 package org.asyndgan.generator.algorithm.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +65,32 @@ class DatasetPlanTest {
 
         assertThat(plan.masks()).allSatisfy(mask -> assertThat(real)
                 .allMatch(patient -> patient.labels().dice(mask.slice(0)) < 0.95));
+    }
+
+    @Test
+    void namesTheSiteWhoseMasksStopTheRun() {
+        for (SiteId wrong : List.of(MERCY, NORTH)) {
+            SiteId sound = wrong.equals(MERCY) ? NORTH : MERCY;
+            List<SharedMask> speckled = new LazyList<>(
+                    10,
+                    i -> new SharedMask(
+                            wrong,
+                            "m" + i,
+                            LabelMap.generate(
+                                    64,
+                                    64,
+                                    3,
+                                    p -> new Seed(i)
+                                                    .at(p / 128 * 32 + p % 64 / 2)
+                                                    .random()
+                                                    .nextInt(5)
+                                            / 4)));
+
+            assertThatThrownBy(() -> DatasetPlan.of(
+                            PICTURES.with("generator.organs", List.of(1)),
+                            Map.of(wrong, speckled, sound, organs(sound, 10, 0))))
+                    .hasMessageContainingAll("ADG-312", "site " + wrong + " fit worst");
+        }
     }
 
     /** The sample of templates misses the rare class, so one is replaced. */

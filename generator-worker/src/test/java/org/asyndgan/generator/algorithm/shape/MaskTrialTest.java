@@ -35,8 +35,8 @@ class MaskTrialTest {
     }
 
     @Test
-    void rejectsANearCopyAlthoughEachPatientHasSeveralEqualFrames() {
-        MaskCheck check = check(cases(15, i -> column(8 + 8 * (i / 3), 1, 2, 3)));
+    void rejectsANearCopyAlthoughPatientsHaveEqualFramesAndOneHasHalfOfAll() {
+        MaskCheck check = check(cases(25, i -> column(8 + 8 * Math.min(4, i / 3), 1, 2, 3)));
 
         LabelMap patient = column(16, 1, 2, 3).slice(0);
         CaseMask notched = picture((y, x) -> y == 4 && x < 4 ? 0 : patient.at(y * SIDE + x));

@@ -3,6 +3,8 @@ package org.asyndgan.imaging.dataset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
@@ -38,15 +40,15 @@ record GeneratedSlices(List<Integer> sources, List<Integer> places) {
         return chosen;
     }
 
-    /** Whether a slice has a connected structure that nowhere overlaps its class in another slice. */
+    /** Whether a slice has a connected structure of which less than a quarter overlaps its class in another slice. */
     private static boolean hasOwnStructure(LabelMap slice, LabelMap other) {
         var structures = new ConnectedComponents(slice);
-        long shared = IntStream.range(0, slice.size())
+        Map<Integer, Long> overlaps = IntStream.range(0, slice.size())
                 .filter(p -> slice.at(p) > 0 && slice.at(p) == other.at(p))
-                .map(structures::at)
-                .distinct()
-                .count();
-        return shared < structures.count();
+                .boxed()
+                .collect(Collectors.groupingBy(structures::at, Collectors.counting()));
+        overlaps.entrySet().removeIf(overlap -> 4 * overlap.getValue() < structures.area(overlap.getKey()));
+        return overlaps.size() < structures.count();
     }
 
     /** The image of slice z of the user's mask, from one image per generated slice. */

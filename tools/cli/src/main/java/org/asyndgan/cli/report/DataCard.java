@@ -177,7 +177,8 @@ record DataCard(
         String table =
                 "\n\nEvery new mask was checked against the real ones. The score is the distance from a new mask to"
                         + " the nearest real one, divided by that from a real mask to the nearest other patient's. Above 1,"
-                        + " new masks are stranger than a further patient would be. A piece is a"
+                        + " new masks are stranger than a further patient would be. It comes from a trial before the data set was made,"
+                        + " and with fewer than 20 real cases wrong shapes can score well. A piece is a"
                         + " connected region, its size is a geometric mean, and the thickness is twice the area over"
                         + " the perimeter. Classes of fewer than " + PatientMinimum.COUNT
                         + " patients are not listed.\n\n"
