@@ -111,7 +111,7 @@ final class CheckedMasks {
             }
             int followed = pool.get(random.nextInt(pool.size()));
             CaseMask mask = model.apply(followed, attempts++);
-            MaskCheck.Result result = check.apply(mask, followed);
+            MaskCheck.Result result = check.applyWithBody(mask, followed);
             misfits.add(new Misfit(followed, result.faults().size()));
             if (result.faults().isEmpty()) {
                 made.add(result.made());

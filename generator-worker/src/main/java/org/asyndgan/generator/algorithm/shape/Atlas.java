@@ -1,6 +1,7 @@
 package org.asyndgan.generator.algorithm.shape;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -166,6 +167,7 @@ final class Atlas {
         VectorField toMean = deformations.sample(weights, random);
         double maxSlices = toMean.max(0);
         double maxRows = toMean.max(1);
+        BitSet columns = columnsNearOrgans(mask.width, pose, toMean.max(2));
         int[] painted = IntStream.of(classes).map(becomes).toArray();
         int stride = detail == Detail.BODY || mask.labels.length > MAX_DENSE_VOXELS ? SPARSE_STRIDE : 1;
         float[] move = new float[3];
@@ -177,12 +179,24 @@ final class Atlas {
                 continue;
             }
             paintRow(mask, row * mask.width, stride, column -> {
+                if (!columns.get(column)) {
+                    return 0;
+                }
                 double x = pose.moved(2, column + 0.5, mean);
                 toMean.sample(z, y, x, move);
                 int organ = organAt(z + move[0], y + move[1], x + move[2]);
                 return organ < 0 ? 0 : painted[organ];
             });
         }
+    }
+
+    private BitSet columnsNearOrgans(int width, Pose pose, double maxMove) {
+        var columns = new BitSet();
+        for (int column = 0; column < width; column++) {
+            double x = pose.moved(2, column + 0.5, mean);
+            columns.set(column, Arrays.stream(maps).anyMatch(map -> map.isNear(2, x, maxMove)));
+        }
+        return columns;
     }
 
     private static void paintRow(Voxels mask, int start, int stride, IntUnaryOperator classAt) {

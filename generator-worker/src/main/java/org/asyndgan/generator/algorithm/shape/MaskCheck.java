@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.imaging.mask.MaskMeasures;
@@ -13,6 +15,9 @@ import org.asyndgan.protocol.RunSettings;
 
 /** Checks single new masks: they must be within the {@link MaskLimits}, and no near copy of a real one. Not thread-safe. */
 public final class MaskCheck {
+    /** The share of a class's surface in the air may exceed that in the template by this much. */
+    private static final double MAX_EXTRA_EXPOSURE = 0.15;
+
     final RunSettings run;
 
     /** The indices of the cases whose outlines are known, in a random order. */
@@ -53,6 +58,19 @@ public final class MaskCheck {
             }
         });
         return new Result(made, real, faults);
+    }
+
+    /** Like {@link #apply}, but also fails classes that protrude from the body, which says nothing about their sorting. */
+    public Result applyWithBody(CaseMask mask, int template) {
+        Result result = apply(mask, template);
+        List<String> faults = new ArrayList<>(result.faults());
+        if (run.image().body() && mask.contains(BodyMask.BODY)) {
+            IntStream.range(run.classLayout().firstLabelled(), run.classes())
+                    .filter(k -> result.made().has(k) && result.real().has(k))
+                    .filter(k -> result.made().contact(k, 0) > result.real().contact(k, 0) + MAX_EXTRA_EXPOSURE)
+                    .forEach(k -> faults.add(run.className(k) + " protrudes from the body"));
+        }
+        return new Result(result.made(), result.real(), faults);
     }
 
     /** The labelled classes that the sources have, in ascending order. */

@@ -46,6 +46,17 @@ class MaskTrialTest {
     }
 
     @Test
+    void rejectsAnOrganThatSticksOutOfTheBodyAlthoughRealOnesTouchTheAir() {
+        RunSettings run = RUN.with(Map.of("image.labels", List.of(0, 1, 2), "image.body", true));
+        IntFunction<CaseMask> bodyUpTo = end -> picture((y, x) -> y / 10 == 2 && x / 10 == 2 ? 2 : x < end ? 1 : 0);
+        List<CaseMask> real = List.of(bodyUpTo.apply(30));
+        var check = new MaskCheck(run, real, List.of(), MaskLimits.of(real, true));
+
+        assertThat(check.applyWithBody(bodyUpTo.apply(29), 0).faults()).isEmpty();
+        assertThat(check.applyWithBody(bodyUpTo.apply(24), 0).faults()).contains("1 protrudes from the body");
+    }
+
+    @Test
     void refusesFusedPiecesButNotAnOccasionalMissingOne() {
         assertThat(trial(cases(12, i -> row(5)), i -> row(2)).faults())
                 .containsExactly("class 1 fuses into too few pieces");
