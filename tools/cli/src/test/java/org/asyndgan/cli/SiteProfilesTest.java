@@ -446,7 +446,7 @@ class SiteProfilesTest {
         String[] profiling = inspecting(data().resolve("a"), "--profile=" + folder.resolve("a.json"));
 
         assertThat(refusal(profiling)).contains("ADG-261", "Meier_Anna", "dataset.json");
-        assertThat(refusal(inspecting(data().resolve("a"), profiling[2], "--label-map=2=0")))
+        assertThat(refusal(inspecting(data().resolve("a"), profiling[profiling.length - 1], "--label-map=2=0")))
                 .contains("ADG-261");
         assertThat(folder.resolve("a.json")).doesNotExist();
 

@@ -57,7 +57,8 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                     ErrorCode.EMPTY_SPLIT,
                     "None of the images under " + local.data() + " is a "
                             + (summary.cases(Split.TRAIN) == 0 ? "train" : "test")
-                            + " image. Without a manifest a fifth of a site's patients is held out for testing; add"
+                            + " image. Without a manifest a fifth of a site's patients is held out for testing,"
+                            + " and near-duplicate pictures count as one patient; add"
                             + " images, or fill in the manifest's split column.");
         }
         LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));

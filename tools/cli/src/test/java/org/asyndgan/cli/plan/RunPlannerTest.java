@@ -173,7 +173,7 @@ class RunPlannerTest {
     private static String writeStripes(Path site) throws IOException {
         for (int i = 0; i < 5; i++) {
             var picture = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_GRAY);
-            for (int p = i; p < 64 * 64; p += 8) {
+            for (int p = i; p < 64 * 64; p += 8 + i) {
                 picture.getRaster().setSample(p % 64, p / 64, 0, 255);
             }
             for (String kind : List.of("images", "labels")) {
