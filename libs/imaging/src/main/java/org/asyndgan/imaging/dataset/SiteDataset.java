@@ -140,7 +140,7 @@ public final class SiteDataset {
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
         return new SiteDataset(name, sites.get(0).settings, Set.of(), BodyCoverage.NONE, split -> sites.stream()
-                .flatMap(site -> site.cases.get(split).stream())
+                .flatMap(site -> site.cases.get(split).stream().map(image -> image.pooledFrom(site.site)))
                 .toList());
     }
 
