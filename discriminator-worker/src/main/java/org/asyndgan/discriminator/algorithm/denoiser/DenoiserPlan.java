@@ -27,8 +27,8 @@ public record DenoiserPlan(
     /** A site's denoiser is never wider, whatever the run asks for: the guard needs a network that memorises slowly. */
     public static final int MAX_WIDTH = 64;
 
-    /** Muon's momentum, the average, a snapshot of five vectors, and the checkpoints of up to 25,600 steps. */
-    private static final int SPARE_VECTORS = 2 + 5 + 9;
+    /** The average, a snapshot of four vectors, and the checkpoints of up to 25,600 steps. */
+    private static final int SPARE_VECTORS = 1 + 4 + 9;
 
     /** Returns the plan with another guard, for experiments. */
     public DenoiserPlan with(DenoiserGuard other) {

@@ -11,8 +11,8 @@ import org.asyndgan.protocol.RunSettings;
 /** Estimates the generator's memory. */
 public final class GeneratorMemory {
 
-    /** The draft's average and Muon's momentum, and the five vectors of a snapshot. */
-    private static final int DRAFT_VECTORS = 2 + 5;
+    /** The draft's average and the four vectors of a snapshot. */
+    private static final int DRAFT_VECTORS = 1 + 4;
 
     private GeneratorMemory() {}
 

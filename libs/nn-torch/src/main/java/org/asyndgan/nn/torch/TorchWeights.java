@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.asyndgan.nn.backend.NewtonSchulz;
 import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.backend.Weights;
 import org.asyndgan.nn.kernel.Parameter;
@@ -119,8 +120,8 @@ final class TorchWeights implements Weights, AutoCloseable {
     }
 
     @Override
-    public Moments moments() {
-        return new TorchMoments();
+    public Moments moments(List<Parameter> muonTensors) {
+        return new TorchMoments(muonTensors);
     }
 
     @Override
@@ -130,19 +131,23 @@ final class TorchWeights implements Weights, AutoCloseable {
         retained.release();
     }
 
-    /** Adam's moments in device memory. They are freed together with the weights. */
+    /** An optimiser's moments in device memory. They are freed together with the weights. */
     private final class TorchMoments implements Moments {
 
         private final Tensor first = zeros();
         private final Tensor second = zeros();
         private final List<Chunk> chunks = new ArrayList<>();
 
-        TorchMoments() {
+        private final List<Parameter> muonTensors;
+
+        TorchMoments(List<Parameter> muonTensors) {
+            this.muonTensors = muonTensors;
             libtorch.run(() -> {
-                long count = layout.count();
                 long length = layout.chunk();
-                for (long from = 0; from < count; from += length) {
-                    chunks.add(chunk(from, Math.min(length, count - from)));
+                for (Range range : Range.outside(muonTensors, (int) layout.count())) {
+                    for (long from = range.from(); from < range.to(); from += length) {
+                        chunks.add(chunk(from, Math.min(length, range.to() - from)));
+                    }
                 }
             });
         }
@@ -174,6 +179,34 @@ final class TorchWeights implements Weights, AutoCloseable {
                 }
             });
             content = new Object();
+        }
+
+        @Override
+        public void descend(MuonStep step) {
+            for (Parameter tensor : muonTensors) {
+                libtorch.run(() -> {
+                    Tensor g = matrix(gradients, tensor);
+                    Tensor m = matrix(first, tensor).lerp_(g, new Scalar(1 - step.beta()));
+                    Tensor update = orthogonalize(m.lerp(g, new Scalar(step.lookAhead())));
+                    matrix(values, tensor).mul_(new Scalar(step.keep())).add_(update, new Scalar(-step.rate()));
+                });
+            }
+            content = new Object();
+        }
+
+        /** A view of a convolution's weight as [out, in · kH · kW], the transpose of the matrix in {@link MuonStep}. */
+        private static Tensor matrix(Tensor vector, Parameter tensor) {
+            return VectorLayout.view(vector, tensor).flatten(1, -1);
+        }
+
+        private static Tensor orthogonalize(Tensor direction) {
+            Tensor x = direction.div(direction.square().sum().sqrt().add_(new Scalar(NewtonSchulz.EPSILON)));
+            for (int iteration = 0; iteration < NewtonSchulz.ITERATIONS; iteration++) {
+                Tensor gram = x.mm(x.t());
+                Tensor polynomial = gram.addmm(gram, gram, new Scalar(NewtonSchulz.B), new Scalar(NewtonSchulz.C));
+                x = x.addmm(polynomial, x, new Scalar(NewtonSchulz.A), new Scalar(1));
+            }
+            return x;
         }
 
         @Override

@@ -1,7 +1,10 @@
 package org.asyndgan.nn.backend;
 
 import java.util.Arrays;
+import java.util.List;
+import org.asyndgan.nn.kernel.Matrix;
 import org.asyndgan.nn.kernel.ParallelFor;
+import org.asyndgan.nn.kernel.Parameter;
 
 /** Weights on the Java heap. */
 public final class HeapWeights implements Weights {
@@ -74,21 +77,58 @@ public final class HeapWeights implements Weights {
     }
 
     @Override
-    public Moments moments() {
-        return new HeapMoments();
+    public Moments moments(List<Parameter> muonTensors) {
+        return new HeapMoments(muonTensors);
     }
 
     private final class HeapMoments implements Moments {
 
         private final float[] firstMoment = new float[values.length];
         private final float[] secondMoment = new float[values.length];
+        private final List<Parameter> muonTensors;
+
+        HeapMoments(List<Parameter> muonTensors) {
+            this.muonTensors = muonTensors;
+        }
 
         @Override
         public void descend(AdamStep step) {
-            int count = firstMoment.length;
-            ParallelFor.share(count, 4L * count, (from, to) -> descend(step, from, to));
+            for (Range range : Range.outside(muonTensors, values.length)) {
+                int count = range.to() - range.from();
+                ParallelFor.share(
+                        count, 4L * count, (from, to) -> descend(step, range.from() + from, range.from() + to));
+            }
             onChange.run();
             content = new Object();
+        }
+
+        @Override
+        public void descend(MuonStep step) {
+            muonTensors.forEach(tensor -> descend(step, tensor));
+            onChange.run();
+            content = new Object();
+        }
+
+        private void descend(MuonStep step, Parameter tensor) {
+            int from = tensor.offset();
+            int to = from + tensor.size();
+            float beta = (float) step.beta();
+            for (int i = from; i < to; i++) {
+                firstMoment[i] = beta * firstMoment[i] + (1 - beta) * gradients[i];
+            }
+            int outputs = tensor.shape().get(tensor.shape().size() - 1);
+            Matrix direction = Matrix.copyOf(firstMoment, from, tensor.size() / outputs, outputs);
+            float[] x = direction.values();
+            float lookAhead = (float) step.lookAhead();
+            for (int i = 0; i < x.length; i++) {
+                x[i] += lookAhead * (gradients[from + i] - x[i]);
+            }
+            float[] update = NewtonSchulz.orthogonalize(direction, outputs).values();
+            float keep = (float) step.keep();
+            float rate = (float) step.rate();
+            for (int i = from; i < to; i++) {
+                values[i] = keep * values[i] - rate * update[i - from];
+            }
         }
 
         private void descend(AdamStep step, int from, int to) {

@@ -1,5 +1,9 @@
 package org.asyndgan.nn.backend;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.asyndgan.nn.kernel.Parameter;
+
 /** A network's weights and their gradient in backend memory, as one flat vector each. */
 public interface Weights {
 
@@ -29,14 +33,21 @@ public interface Weights {
     /** Replaces the values. Does nothing if the vector is an unchanged copy of the current ones. */
     void assign(StoredVector values);
 
-    /** Allocates zeroed Adam moments for one optimiser. */
-    Moments moments();
+    /**
+     * Allocates zeroed moments for one optimiser.
+     *
+     * @param muonTensors the convolution weights that Muon trains, in declaration order; Adam trains the rest
+     */
+    Moments moments(List<Parameter> muonTensors);
 
-    /** Adam's moments and update rule (Kingma and Ba 2015), in backend memory. */
+    /** An optimiser's moments and update rules, in backend memory. No step modifies the gradient. */
     interface Moments {
 
-        /** Takes one step; does not modify the gradient. */
+        /** Takes one step on Adam's tensors. */
         void descend(AdamStep step);
+
+        /** Takes one step on Muon's tensors. */
+        void descend(MuonStep step);
 
         /** Returns a copy of the first moment m. */
         float[] first();
@@ -55,4 +66,26 @@ public interface Weights {
      * @param rootFactor the second moment's bias correction
      */
     record AdamStep(double beta1, double beta2, double epsilon, double rate, double rootFactor) {}
+
+    /**
+     * One Muon step: m ← βm + (1 − β)g, X = m + lookAhead · (g − m), θ ← keep · θ − rate · NS(X / ‖X‖), with the NS of
+     * {@link NewtonSchulz}. A convolution's weight is the matrix [kH · kW · in, out].
+     */
+    record MuonStep(double beta, double lookAhead, double keep, double rate) {}
+
+    /** The elements of a vector from {@code from} (inclusive) to {@code to} (exclusive). */
+    record Range(int from, int to) {
+
+        /** Returns the parts of a vector of this length that belong to none of these tensors. Some may be empty. */
+        public static List<Range> outside(List<Parameter> tensors, int length) {
+            List<Range> ranges = new ArrayList<>();
+            int from = 0;
+            for (Parameter tensor : tensors) {
+                ranges.add(new Range(from, tensor.offset()));
+                from = tensor.offset() + tensor.size();
+            }
+            ranges.add(new Range(from, length));
+            return ranges;
+        }
+    }
 }

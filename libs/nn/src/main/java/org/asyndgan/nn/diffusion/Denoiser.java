@@ -9,7 +9,6 @@ import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Initializer;
-import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
@@ -128,11 +127,6 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
         var weights = new Initializer.Uniform(weightGain * bound);
         var biases = new Initializer.Uniform(biasGain * bound);
         return x.apply(new Conv2d(x.parameters(), name, geometry, weights, Optional.of(biases)));
-    }
-
-    /** Whether a tensor is the weight of a convolution on feature maps, other than the output layer. */
-    static boolean isInnerConvolution(Parameter tensor) {
-        return tensor.name().matches("(stem|down\\.\\d|up\\.\\d|.*\\.first|.*\\.second)\\.weight");
     }
 
     /** Computes the graph's inputs. */

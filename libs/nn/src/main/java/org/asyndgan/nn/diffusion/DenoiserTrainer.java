@@ -1,15 +1,12 @@
 package org.asyndgan.nn.diffusion;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.kernel.Parameter;
-import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Muon;
+import org.asyndgan.nn.network.MuonSettings;
 import org.asyndgan.nn.network.Parameters;
 
 /**
@@ -26,6 +23,9 @@ public final class DenoiserTrainer {
     /** Muon's peak learning rate for the sites' answers. */
     public static final double CENTRE_MUON_RATE = 0.01;
 
+    /** The weights of the convolutions on feature maps, other than the output layer. */
+    private static final String INNER_CONVOLUTIONS = "(stem|down\\.\\d|up\\.\\d|.*\\.first|.*\\.second)\\.weight";
+
     private static final double ADAM_RATE = 2e-3;
     private static final AdamSettings ADAM = new AdamSettings(0.9, 0.99, 1e-8);
     private static final double WARM_UP_STEPS = 30;
@@ -37,25 +37,17 @@ public final class DenoiserTrainer {
     private static final String AVERAGE = "average";
     private static final String FIRST_MOMENT = "adam.first-moment";
     private static final String SECOND_MOMENT = "adam.second-moment";
-    private static final String MOMENTUM = "muon.momentum";
 
     private final Parameters parameters;
-    private final List<Parameter> innerConvolutions;
-    private final Muon muon;
-    private final Adam adam;
-    private final double muonRate;
+    private final Muon optimizer;
     private final float[] average;
     private long steps;
 
     /** Trains a network that stays open; the caller closes it. */
     public DenoiserTrainer(DenoisingNetwork network, double muonRate) {
         this.parameters = network.parameters();
-        this.innerConvolutions = parameters.layout().stream()
-                .filter(Denoiser::isInnerConvolution)
-                .toList();
-        this.muon = new Muon(parameters, innerConvolutions);
-        this.adam = new Adam(parameters, ADAM);
-        this.muonRate = muonRate;
+        var muon = new MuonSettings(INNER_CONVOLUTIONS, muonRate / ADAM_RATE, ADAM.beta1(), /* isNesterov= */ true, 0);
+        this.optimizer = new Muon(parameters, muon, ADAM);
         this.average = parameters.values();
     }
 
@@ -80,21 +72,11 @@ public final class DenoiserTrainer {
         }
         steps++;
         double schedule = Math.min(1, Math.min(steps / WARM_UP_STEPS, 1.5 * (1 - progress)));
-        descend(gradients, schedule);
+        parameters.assignGradients(gradients);
+        optimizer.step(schedule * ADAM_RATE);
         updateAverage();
         parameters.zeroGradients();
         return norm;
-    }
-
-    private void descend(float[] gradients, double schedule) {
-        float[] values = parameters.values();
-        muon.step(values, gradients, schedule * muonRate);
-        parameters.assign(values);
-        // Adam does not move weights whose gradient has always been 0.
-        innerConvolutions.forEach(
-                tensor -> Arrays.fill(gradients, tensor.offset(), tensor.offset() + tensor.size(), 0));
-        parameters.assignGradients(gradients);
-        adam.step(schedule * ADAM_RATE);
     }
 
     private void updateAverage() {
@@ -117,21 +99,20 @@ public final class DenoiserTrainer {
 
     /** Returns a copy of the weights and of all optimiser state. With {@link #steps()} it resumes training exactly. */
     public Map<String, float[]> state() {
-        AdamState moments = adam.state();
+        AdamState moments = optimizer.state();
         return Map.of(
                 WEIGHTS, parameters.values(),
                 AVERAGE, averagedWeights(),
                 FIRST_MOMENT, moments.firstMoment(),
-                SECOND_MOMENT, moments.secondMoment(),
-                MOMENTUM, muon.momentum());
+                SECOND_MOMENT, moments.secondMoment());
     }
 
     /** Restores {@link #steps()} and the tensors of {@link #state()} from a denoiser with the same settings. */
     public void restore(long savedSteps, Function<String, float[]> tensors) {
         parameters.assign(tensors.apply(WEIGHTS));
         parameters.zeroGradients();
-        adam.restore(new AdamState(savedSteps, tensors.apply(FIRST_MOMENT), tensors.apply(SECOND_MOMENT)));
-        muon.restore(tensors.apply(MOMENTUM));
+        optimizer.restore(new AdamState(savedSteps, tensors.apply(FIRST_MOMENT), tensors.apply(SECOND_MOMENT)));
+
         System.arraycopy(tensors.apply(AVERAGE), 0, average, 0, average.length);
         steps = savedSteps;
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.nn.network;
 
+import java.util.List;
 import org.asyndgan.nn.backend.Weights;
 
 /**
@@ -16,9 +17,13 @@ public final class Adam implements Optimizer {
     private long steps;
 
     public Adam(Parameters parameters, AdamSettings settings) {
-        this.count = parameters.count();
+        this(parameters.count(), parameters.moments(List.of()), settings);
+    }
+
+    Adam(int count, Weights.Moments moments, AdamSettings settings) {
+        this.count = count;
         this.settings = settings;
-        this.moments = parameters.moments();
+        this.moments = moments;
     }
 
     @Override

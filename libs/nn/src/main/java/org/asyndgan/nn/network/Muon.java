@@ -1,113 +1,53 @@
 package org.asyndgan.nn.network;
 
-import java.util.List;
-import org.asyndgan.nn.kernel.Matrix;
-import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.backend.Weights;
 
 /**
- * Muon (Jordan et al. 2024): Nesterov momentum, orthogonalised per weight matrix. Computes on the heap for all engines.
+ * Muon for a network's inner convolutions and {@link Adam} for its other tensors, computed in backend memory.
  *
- * <p>m ← βm + (1 − β)g, X = βm + (1 − β)g and θ ← θ − lr · NS(X / ‖X‖), with β = 0.9. NS is four Newton–Schulz
- * iterations X ← X · (aI + bA + cA²) with A = XᵀX, which move the singular values towards 1. A convolution's weight is
- * the matrix [kH · kW · in, out].
+ * <p>{@link Weights.MuonStep} has the formula. In the {@link #state()}, Muon's momentum takes the place of Adam's first
+ * moment.
  */
-public final class Muon {
+public final class Muon implements Optimizer {
 
-    private static final float BETA = 0.9f;
-    private static final int ITERATIONS = 4;
-    private static final float A = 3.4445f;
-    private static final float B = -4.775f;
-    private static final float C = 2.0315f;
-    private static final double EPSILON = 1e-9;
+    private static final AdamSettings ADVERSARIAL_ADAM = new AdamSettings(0.5, 0.99, 1e-8);
+    private static final double ADVERSARIAL_DECAY = 0.02;
 
-    private final List<Parameter> tensors;
-    private final float[] momentum;
+    private final MuonSettings settings;
+    private final Weights.Moments moments;
+    private final Adam adam;
 
-    /** Optimises some tensors of a network that has been opened. */
-    public Muon(Parameters parameters, List<Parameter> tensors) {
-        this.tensors = List.copyOf(tensors);
-        this.momentum = new float[parameters.count()];
+    public Muon(Parameters parameters, MuonSettings settings, AdamSettings ofOtherTensors) {
+        this.settings = settings;
+        this.moments = parameters.moments(parameters.layout().stream()
+                .filter(tensor -> tensor.name().matches(settings.tensors()))
+                .toList());
+        this.adam = new Adam(parameters.count(), moments, ofOtherTensors);
     }
 
-    /**
-     * Takes one step. Both vectors have the network's layout.
-     *
-     * @param values θ, of which this optimiser's tensors are updated in place
-     */
-    public void step(float[] values, float[] gradients, double learningRate) {
-        float[] lookAhead = new float[momentum.length];
-        for (Parameter tensor : tensors) {
-            int from = tensor.offset();
-            int to = from + tensor.size();
-            for (int i = from; i < to; i++) {
-                momentum[i] = BETA * momentum[i] + (1 - BETA) * gradients[i];
-                lookAhead[i] = BETA * momentum[i] + (1 - BETA) * gradients[i];
-            }
-            int outputs = tensor.shape().get(tensor.shape().size() - 1);
-            float[] update = orthogonalize(Matrix.copyOf(lookAhead, from, tensor.size() / outputs, outputs), outputs)
-                    .values();
-            float rate = (float) learningRate;
-            for (int i = from; i < to; i++) {
-                values[i] -= rate * update[i - from];
-            }
-        }
+    /** Returns the optimiser of the refiner or its discriminators. Its momentum is only 0.5, because the opponent keeps changing. */
+    public static Muon adversarial(Parameters parameters, String tensors, double relativeRate) {
+        var settings = new MuonSettings(
+                tensors, relativeRate, ADVERSARIAL_ADAM.beta1(), /* isNesterov= */ false, ADVERSARIAL_DECAY);
+        return new Muon(parameters, settings, ADVERSARIAL_ADAM);
     }
 
-    /**
-     * Returns NS(X / ‖X‖). Every iteration multiplies X by a polynomial P in A, and A becomes PAP. The iterations
-     * therefore run on these small square matrices, and X is multiplied only once.
-     */
-    private static Matrix orthogonalize(Matrix x, int columns) {
-        Matrix gram = x.transposed().times(x);
-        double squaredNorm = 0;
-        for (int i = 0; i < columns; i++) {
-            squaredNorm += gram.values()[i * columns + i];
-        }
-        float inverseNorm = (float) (1 / (Math.sqrt(squaredNorm) + EPSILON));
-        scale(gram, inverseNorm * inverseNorm);
-        Matrix polynomial = polynomial(gram, columns);
-        Matrix product = polynomial;
-        for (int iteration = 1; iteration < ITERATIONS; iteration++) {
-            gram = polynomial.times(gram).times(polynomial);
-            polynomial = polynomial(gram, columns);
-            product = product.times(polynomial);
-        }
-        scale(product, inverseNorm);
-        return x.times(product);
+    /** Takes one step with Adam's learning rate, of which Muon's is a multiple. */
+    @Override
+    public void step(double learningRate) {
+        double rate = settings.relativeRate() * learningRate;
+        double lookAhead = settings.isNesterov() ? 1 - settings.momentum() : 0;
+        moments.descend(new Weights.MuonStep(settings.momentum(), lookAhead, 1 - settings.weightDecay() * rate, rate));
+        adam.step(learningRate);
     }
 
-    /** Returns aI + bA + cA². */
-    private static Matrix polynomial(Matrix gram, int side) {
-        Matrix result = gram.times(gram);
-        float[] sum = result.values();
-        float[] linear = gram.values();
-        for (int i = 0; i < sum.length; i++) {
-            sum[i] = B * linear[i] + C * sum[i];
-        }
-        for (int i = 0; i < side; i++) {
-            sum[i * side + i] += A;
-        }
-        return result;
+    @Override
+    public AdamState state() {
+        return adam.state();
     }
 
-    private static void scale(Matrix matrix, float factor) {
-        float[] values = matrix.values();
-        for (int i = 0; i < values.length; i++) {
-            values[i] *= factor;
-        }
-    }
-
-    /** Returns a copy of the momentum, in the network's layout and 0 for other tensors. */
-    public float[] momentum() {
-        return momentum.clone();
-    }
-
-    /** Restores the {@link #momentum()} of a network with the same settings. */
-    public void restore(float[] saved) {
-        if (saved.length != momentum.length) {
-            throw new IllegalArgumentException("Muon's state is for " + saved.length
-                    + " parameters, but the network has " + momentum.length + "; it belongs to other settings");
-        }
-        System.arraycopy(saved, 0, momentum, 0, saved.length);
+    @Override
+    public void restore(AdamState state) {
+        adam.restore(state);
     }
 }

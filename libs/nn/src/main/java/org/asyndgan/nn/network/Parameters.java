@@ -89,9 +89,9 @@ public final class Parameters {
         }
     }
 
-    /** Allocates Adam moments in backend memory. */
-    Weights.Moments moments() {
-        return weights.moments();
+    /** See {@link Weights#moments}. */
+    Weights.Moments moments(List<Parameter> muonTensors) {
+        return weights.moments(muonTensors);
     }
 
     /**
