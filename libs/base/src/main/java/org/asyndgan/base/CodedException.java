@@ -9,8 +9,7 @@ import java.util.Set;
 /**
  * An expected failure. Its message says what happened, why and what to do, and ends in an error code.
  *
- * <p>Every code {@code ADG-nnn} has a section in docs/troubleshooting.md. Users see the message of the first coded exception
- * in the cause chain, without a stack trace.
+ * <p>Users see the message of the first coded exception in the cause chain, without a stack trace.
  */
 public class CodedException extends RuntimeException {
 

@@ -1,6 +1,6 @@
 package org.asyndgan.base;
 
-/** The codes of all expected errors. docs/troubleshooting.md has one section per code, and a test compares the two. */
+/** The codes of all expected errors. docs/troubleshooting.md explains those that need more than their message. */
 public enum ErrorCode {
     // Kafka and the schema registry
     BROKER_UNREACHABLE(101),

@@ -7,7 +7,7 @@ import org.asyndgan.base.JvmErrors;
 /**
  * The error message for an exception that terminated a worker.
  *
- * @param message what happened, why and what to do, with a code from docs/troubleshooting.md
+ * @param message what happened, why and what to do, with an error code
  * @param isExplained false for an unexpected exception, whose stack trace must be logged
  */
 record Failure(String message, boolean isExplained) {

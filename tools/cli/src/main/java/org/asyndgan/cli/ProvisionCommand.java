@@ -129,7 +129,7 @@ public final class ProvisionCommand implements Runnable {
     }
 
     private void printHelmCommands(String site) {
-        print("On Kubernetes (docs/kubernetes.md), a site such as " + site + " starts from its kit with:");
+        print("On Kubernetes (docs/deploy.md), a site such as " + site + " starts from its kit with:");
         print("  kubectl create secret generic " + site + "-kit --from-file=" + site);
         print("  helm install " + site + " infra/helm/asyndgan --set image=IMAGE,data.claim=CLAIM");
         print("A site joins a run only after its staff have approved it (docs/hospital.md).");

@@ -12,10 +12,12 @@ import org.junit.jupiter.api.Test;
 class TroubleshootingPageTest {
 
     @Test
-    void hasExactlyOneSectionPerErrorCode() throws IOException {
+    void hasSectionsOnlyForErrorCodesThatExist() throws IOException {
         assertThat(Files.readAllLines(Path.of("../../docs/troubleshooting.md")))
                 .filteredOn(line -> line.startsWith("### ADG-"))
-                .containsExactlyInAnyOrderElementsOf(
+                .isNotEmpty()
+                .doesNotHaveDuplicates()
+                .isSubsetOf(
                         Stream.of(ErrorCode.values()).map(code -> "### " + code).toList());
     }
 }

@@ -32,7 +32,7 @@ import org.asyndgan.protocol.SyntheticBatch;
  * copies count there, because an honest centre sends the same mask once per noise level.
  *
  * <p>An alarm depends on the real images without noise, so a site with differential privacy must not act on it. See
- * docs/privacy.md for the check's limits, and docs/attacks.md for its measured error rates.
+ * docs/privacy.md for the check's limits and its measured error rates.
  *
  * <p>Deterministic. Not thread-safe.
  */

@@ -33,7 +33,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  *   <li>returns ∂L_G/∂ŷ, where L_G = ℓ(D(x, ŷ), real) is low if the <em>updated</em> D classifies ŷ as real.
  * </ol>
  *
- * This is the order of the reference code (docs/paper-map.md). ℓ is the run's {@link DiscriminatorLoss}, a mean over
+ * This is the order of the reference code (docs/how-it-works.md). ℓ is the run's {@link DiscriminatorLoss}, a mean over
  * images and positions. Under differential privacy the real half of L_D is clipped and noisy ({@link DpSgdStep});
  * nothing else reads a real image.
  *

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan soak}: checks the guarantees of docs/reliability.md with real processes. */
+/** {@code asyndgan soak}: checks the guarantees of docs/architecture.md with real processes. */
 @Command(
         name = "soak",
         description = {
