@@ -88,7 +88,9 @@ def main():
     record("discriminator", networks.Discriminator(3, 4, 3), x,
            lambda z: F.binary_cross_entropy_with_logits(z, torch.ones_like(z)), (0.5, 0.999))
     classes = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
-    x = uniform(2, 0, 2, 1, 16, 16)
+    # With this stream, no activation's input comes within 1e-5 of 0. Closer to 0, a processor that rounds differently
+    # may get the other sign, and with it another derivative.
+    x = uniform(2, 4, 2, 1, 16, 16)
     record("unet", networks.UNet(1, 3, 4, 2), x, lambda z: segmentation_loss(z, classes), (0.9, 0.999))
 
 

@@ -73,7 +73,7 @@ class GoldenTest {
                 .gradient());
 
         try (var network = new UNet(1, 3, 4, 2).open(1)) {
-            compare("unet", network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);
+            compare("unet", network, uniform(2, 4, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);
         }
     }
 
