@@ -24,13 +24,17 @@
   </dependencies>
 
   <profiles>
-    <!-- Convolutions on an NVIDIA GPU of compute capability 3.7 to 8.9; see docs/gpu.md. ND4J selects this
-         backend if its libraries load, and otherwise falls back to the CPU. -->
+    <!-- Convolutions on an NVIDIA GPU of compute capability 3.7 to 8.9; see docs/gpu.md. With these jars,
+         ND4J does not run on the CPU. -->
     <profile>
       <id>cuda</id>
       <dependencies>
         <dependency>
           <groupId>org.nd4j</groupId><artifactId>nd4j-cuda-11.6</artifactId><version>${nd4j.version}</version><scope>runtime</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.nd4j</groupId><artifactId>nd4j-cuda-11.6-preset</artifactId><version>${nd4j.version}</version><scope>runtime</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
         <dependency>

@@ -70,9 +70,11 @@ public final class Engine {
 
     /** ND4J has no device option: it uses CUDA automatically if its CUDA build is on the class path. */
     private static void requireDevice(String device) {
-        if (device.equals(CUDA) && !NativeLibrary.isOnGpu()) {
-            throw refused(
-                    "ND4J found no GPU: it needs its CUDA build (-Pcuda), CUDA 11.6 and cuDNN 8.3. Use --engine torch for a current GPU, or omit --device.");
+        if (device.equals(CUDA)) {
+            NativeLibrary.gpuError().ifPresent(reason -> {
+                throw refused("ND4J found no GPU: " + reason + ". It needs NVIDIA's driver, CUDA 11.6 and cuDNN 8.3."
+                        + " Use --engine torch for a current GPU, or omit --device to run on the CPU.");
+            });
         }
     }
 

@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.bytedeco.openblas.presets.openblas_nolapack;
 import org.nd4j.linalg.factory.Nd4j;
+import org.nd4j.linalg.factory.Nd4jBackend;
 import org.nd4j.nativeblas.NativeOps;
 import org.nd4j.nativeblas.NativeOpsHolder;
 
@@ -31,8 +34,11 @@ public final class NativeLibrary {
     /** The thread count last set from this thread; OpenMP stores it per calling thread. */
     private static final ThreadLocal<Integer> OMP_THREADS = ThreadLocal.withInitial(() -> 0);
 
-    /** The best build for this CPU. Cached, because finding it reads /proc/cpuinfo and every convolution needs it. */
-    private static final String BEST_BUILD = bestBuild();
+    /** A class of ND4J's CUDA build, which the Maven profile {@code cuda} adds. */
+    private static final String CUDA_BACKEND = "org/nd4j/linalg/jcublas/JCublasBackend.class";
+
+    /** The best build for this machine. Cached, because finding it reads /proc/cpuinfo and every convolution needs it. */
+    private static final String BEST_BUILD = bestBuild(NativeLibrary.class.getClassLoader());
 
     /** Set to false by nn/pom.xml in the tests' double-precision copy, because oneDNN has no 64-bit kernels. */
     private static final boolean USE_BLOCKED_KERNEL = true;
@@ -96,11 +102,33 @@ public final class NativeLibrary {
             return Optional.empty();
         }
         return Optional.of("The GPU " + name + " has compute capability " + major + "." + minor
-                + ", but ND4J 1.0.0-M2.1 for CUDA 11.6 has code for 3.7 to 8.9 only (Kepler K80 to Ada). Hide it with"
-                + " CUDA_VISIBLE_DEVICES, or build without -Pcuda and compute on the CPU.");
+                + ", but ND4J 1.0.0-M2.1 for CUDA 11.6 has code for 3.7 to 8.9 only (Kepler K80 to Ada). Use --engine torch,"
+                + " or select another GPU with CUDA_VISIBLE_DEVICES.");
     }
 
-    private static String bestBuild() {
+    /** Asks the driver for a device, and returns the reason if ND4J cannot compute on a GPU. */
+    public static Optional<String> gpuError() {
+        if (!build().equals("cudnn")) {
+            return Optional.of("its CUDA build (-Pcuda) is not on the class path");
+        }
+        configure();
+        try {
+            // ND4J's own search would print a stack trace, and then try the CPU.
+            ServiceLoader.load(Nd4jBackend.class).forEach(Nd4jBackend::canRun);
+            return Optional.empty();
+        } catch (LinkageError e) {
+            return Optional.of("CUDA cannot be loaded ("
+                    + Objects.requireNonNullElse(e.getCause(), e).getMessage() + ")");
+        } catch (RuntimeException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the suffix of the native jar's classifier. ND4J prefers its CUDA build whenever that is present. */
+    static String bestBuild(ClassLoader classPath) {
+        if (classPath.getResource(CUDA_BACKEND) != null) {
+            return "-cudnn";
+        }
         if (System.getProperty("os.arch").equals("aarch64")) {
             return "";
         }
