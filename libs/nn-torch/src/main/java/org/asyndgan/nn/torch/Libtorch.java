@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
@@ -32,6 +33,9 @@ import org.bytedeco.pytorch.global.torch.ScalarType;
 final class Libtorch {
 
     private static final String CUDA = "cuda";
+
+    /** How CUDA, cuBLAS and cuDNN report a failed allocation. */
+    private static final Pattern GPU_EXHAUSTED = Pattern.compile("out of memory|ALLOC(ATION)?_FAILED");
 
     /** The thread count last set from this thread; OpenMP keeps one for each calling thread. */
     private static final ThreadLocal<Integer> THREAD_COUNT = ThreadLocal.withInitial(() -> 0);
@@ -84,7 +88,7 @@ final class Libtorch {
         } catch (LinkageError e) {
             throw new CodedException(
                     ErrorCode.LIBTORCH_NOT_LOADED,
-                    "libtorch cannot be loaded: " + e.getMessage() + ". It needs glibc 2.35 or later"
+                    "libtorch cannot be loaded: " + e.getMessage() + ". It needs at least glibc 2.35 or macOS 15"
                             + (device.equals(CUDA) ? ", CUDA 13 and cuDNN 9" : "")
                             + "; see docs/gpu.md, or omit --engine.",
                     e);
@@ -137,7 +141,8 @@ final class Libtorch {
     /**
      * Runs the work, then frees every tensor that it created and did not retain.
      *
-     * @throws OutOfMemoryError if the device has no memory left
+     * @throws CodedException ADG-613 if the GPU has no memory left
+     * @throws OutOfMemoryError if the host has none
      */
     <T> T call(Supplier<T> work) {
         setThreadCount();
@@ -146,7 +151,15 @@ final class Libtorch {
             return work.get();
         } catch (RuntimeException e) {
             String message = String.valueOf(e.getMessage());
-            if (message.contains("can't allocate memory") || message.contains("out of memory")) {
+            if (GPU_EXHAUSTED.matcher(message).find()) {
+                throw new CodedException(
+                        ErrorCode.GPU_OUT_OF_MEMORY,
+                        "The GPU has no memory left. Start a new run with a lower draft.size if this happened in a"
+                                + " denoiser or the draft, batchSize if in the refiner or a discriminator, or"
+                                + " segmentation.batchSize if in the U-Net.",
+                        e);
+            }
+            if (message.contains("can't allocate memory")) {
                 var exhausted = new OutOfMemoryError(message.lines().findFirst().orElse(""));
                 exhausted.initCause(e);
                 throw exhausted;
@@ -175,11 +188,15 @@ final class Libtorch {
 
     /** Allocates an uninitialised tensor on the device. */
     Tensor empty(long... shape) {
-        return torch.empty(shape, new TensorOptions(type), null).to(device, type);
+        return torch.empty(shape, onDevice(type), null);
     }
 
     Tensor zeros(long... shape) {
-        return torch.zeros(shape, new TensorOptions(type)).to(device, type);
+        return torch.zeros(shape, onDevice(type));
+    }
+
+    private TensorOptions onDevice(ScalarType elements) {
+        return new TensorOptions(elements).device(new DeviceOptional(device));
     }
 
     /** Copies as many leading elements of an array to the device as the shape requires. */
@@ -210,10 +227,7 @@ final class Libtorch {
 
     /** Returns a device tensor of the integers from 1 to {@code last}. */
     Tensor count(long last) {
-        return torch.arange(
-                new Scalar(1L),
-                new Scalar(last + 1),
-                new TensorOptions(ScalarType.Long).device(new DeviceOptional(device)));
+        return torch.arange(new Scalar(1L), new Scalar(last + 1), onDevice(ScalarType.Long));
     }
 
     /** Uploads values as float32. A GPU copy is asynchronous; libtorch retains the host buffer until it ends. */

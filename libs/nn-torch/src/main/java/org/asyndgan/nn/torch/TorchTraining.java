@@ -5,18 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
 import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.loss.MarginalLoss;
 import org.bytedeco.pytorch.BoolOptional;
+import org.bytedeco.pytorch.NoGradGuard;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;
 import org.bytedeco.pytorch.TensorVector;
@@ -33,6 +34,33 @@ final class TorchTraining implements DeviceTraining {
         this.libtorch = libtorch;
         this.network = network;
         this.weights = weights;
+    }
+
+    @Override
+    public NamedTensors predict(NamedTensors inputs) {
+        var noGradients = new NoGradGuard();
+        try (noGradients) {
+            return libtorch.call(() -> {
+                Map<String, Tensor> outputs = run(network, upload(inputs));
+                return NamedTensors.generate(outputs.keySet(), name -> libtorch.downloadShaped(outputs.get(name)));
+            });
+        }
+    }
+
+    @Override
+    public double learn(NamedTensors inputs, Loss loss, FloatTensor target) {
+        return libtorch.call(() -> {
+            Tensor value = evaluate(loss, forward(upload(inputs), libtorch.upload(target)));
+            accumulateGradients(value);
+            return value.item_double();
+        });
+    }
+
+    private Map<String, Tensor> upload(NamedTensors inputs) {
+        network.shapeOf(inputs); // rejects inputs that do not fit the network
+        Map<String, Tensor> tensors = new LinkedHashMap<>();
+        inputs.byName().forEach((name, input) -> tensors.put(name, libtorch.upload(input)));
+        return tensors;
     }
 
     @Override
@@ -56,17 +84,9 @@ final class TorchTraining implements DeviceTraining {
     }
 
     private <T> T pass(List<DeviceSample> samples, boolean needsGradient, Function<List<TorchSample>, T> work) {
-        try {
-            return libtorch.call(() -> work.apply(samples.stream()
-                    .map(sample -> TorchSample.of(libtorch, sample, needsGradient))
-                    .toList()));
-        } catch (OutOfMemoryError e) {
-            throw new CodedException(
-                    ErrorCode.NETWORK_TOO_LARGE,
-                    "No memory is left for the " + network.name() + " on " + samples.size() + " images of "
-                            + samples.get(0).image() + "; use smaller batches or images.",
-                    e);
-        }
+        return libtorch.call(() -> work.apply(samples.stream()
+                .map(sample -> TorchSample.of(libtorch, sample, needsGradient))
+                .toList()));
     }
 
     /** Runs the network, and returns the inputs of a loss: the network's outputs and the target. */

@@ -94,6 +94,16 @@ final class TorchWeights implements Weights, AutoCloseable {
     }
 
     @Override
+    public double gradientNorm() {
+        return Math.sqrt(libtorch.call(() -> gradients.square().sum().item_double()));
+    }
+
+    @Override
+    public void scaleGradients(float factor) {
+        libtorch.run(() -> gradients.mul_(new Scalar(factor)));
+    }
+
+    @Override
     public StoredVector stored() {
         return copy(content);
     }

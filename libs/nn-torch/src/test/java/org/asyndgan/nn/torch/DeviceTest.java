@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.JvmErrors;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Hardware;
 import org.asyndgan.nn.kernel.Threads;
 import org.bytedeco.pytorch.global.torch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeviceTest {
 
@@ -28,6 +31,19 @@ class DeviceTest {
                 .isInstanceOf(CodedException.class)
                 .hasMessage("libtorch found no CUDA device; omit --device cuda to run on the CPU, or see docs/gpu.md"
                         + " for the GPU requirements. (ADG-639)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"CUDA out of memory. Tried to allocate 2.00 GiB.", "CUDA error: CUBLAS_STATUS_ALLOC_FAILED"})
+    void aFullGpuNamesTheSettingsToLowerAndNotTheHeap(String ofLibtorch) {
+        Libtorch libtorch = Libtorch.load("cpu", torch.ScalarType.Float);
+
+        assertThatThrownBy(() -> libtorch.run(() -> {
+                    throw new RuntimeException(ofLibtorch);
+                }))
+                .hasMessageContainingAll("draft.size", "batchSize", "segmentation.batchSize", "ADG-613")
+                .satisfies(e -> assertThat(JvmErrors.message(e)).isEmpty());
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.asyndgan.nn.backend;
 
 import java.util.Arrays;
 import java.util.List;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.kernel.Matrix;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Parameter;
@@ -56,6 +57,18 @@ public final class HeapWeights implements Weights {
     @Override
     public void zeroGradients() {
         Arrays.fill(gradients, 0);
+    }
+
+    @Override
+    public double gradientNorm() {
+        return FloatTensor.adopt(gradients, gradients.length).norm();
+    }
+
+    @Override
+    public void scaleGradients(float factor) {
+        for (int i = 0; i < gradients.length; i++) {
+            gradients[i] *= factor;
+        }
     }
 
     @Override

@@ -24,6 +24,11 @@ public interface Weights {
 
     void zeroGradients();
 
+    /** The L2 norm of the gradient; not finite if any element is not. */
+    double gradientNorm();
+
+    void scaleGradients(float factor);
+
     /** Copies the current values within backend memory. */
     StoredVector stored();
 

@@ -2,10 +2,19 @@ package org.asyndgan.nn.device;
 
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.loss.Loss;
 
-/** The training passes of one network on its device. Not thread-safe. */
+/** Whole passes of one network on its device, which keep no activations. Not thread-safe. */
 public interface DeviceTraining {
+
+    /** Runs the network without dropout or noise, and without recording anything for a backward pass. */
+    NamedTensors predict(NamedTensors inputs);
+
+    /** Returns the loss of the network's outputs, and adds its gradient to that of the parameters. */
+    double learn(NamedTensors inputs, Loss loss, FloatTensor target);
 
     /** Prepares passes of a discriminator. */
     DiscriminatorBatch discriminatorBatch(List<DeviceSample> samples, DiscriminatorLoss loss);

@@ -2,7 +2,7 @@ package org.asyndgan.nn.diffusion;
 
 import java.util.Map;
 import java.util.function.Function;
-import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Muon;
@@ -40,7 +40,7 @@ public final class DenoiserTrainer {
 
     private final Parameters parameters;
     private final Muon optimizer;
-    private final float[] average;
+    private StoredVector average;
     private long steps;
 
     /** Trains a network that stays open; the caller closes it. */
@@ -48,7 +48,7 @@ public final class DenoiserTrainer {
         this.parameters = network.parameters();
         var muon = new MuonSettings(INNER_CONVOLUTIONS, muonRate / ADAM_RATE, ADAM.beta1(), /* isNesterov= */ true, 0);
         this.optimizer = new Muon(parameters, muon, ADAM);
-        this.average = parameters.values();
+        this.average = parameters.stored();
     }
 
     /**
@@ -61,30 +61,18 @@ public final class DenoiserTrainer {
         if (!(progress >= 0 && progress <= 1)) {
             throw new IllegalArgumentException("The progress " + progress + " must be in [0, 1]");
         }
-        float[] gradients = parameters.gradients();
-        double norm = FloatTensor.adopt(gradients, gradients.length).norm();
+        double norm = parameters.clipGradients();
         if (!Double.isFinite(norm)) {
             return norm;
         }
-        float clipping = (float) Math.min(1, 1 / (norm + 1e-6));
-        for (int i = 0; i < gradients.length; i++) {
-            gradients[i] *= clipping;
-        }
         steps++;
         double schedule = Math.min(1, Math.min(steps / WARM_UP_STEPS, 1.5 * (1 - progress)));
-        parameters.assignGradients(gradients);
         optimizer.step(schedule * ADAM_RATE);
-        updateAverage();
+        try (StoredVector latest = parameters.stored()) {
+            average.updateAverage(latest, 1 - 1 / Math.min((double) steps, AVERAGED_STEPS));
+        }
         parameters.zeroGradients();
         return norm;
-    }
-
-    private void updateAverage() {
-        float[] latest = parameters.values();
-        float weight = (float) (1 / Math.min((double) steps, AVERAGED_STEPS));
-        for (int i = 0; i < average.length; i++) {
-            average[i] += weight * (latest[i] - average[i]);
-        }
     }
 
     /** The number of steps taken so far. */
@@ -94,7 +82,7 @@ public final class DenoiserTrainer {
 
     /** Returns a copy of the averaged weights, to be assigned to a network for inference. */
     public float[] averagedWeights() {
-        return average.clone();
+        return average.asArray().clone();
     }
 
     /** Returns a copy of the weights and of all optimiser state. With {@link #steps()} it resumes training exactly. */
@@ -113,7 +101,8 @@ public final class DenoiserTrainer {
         parameters.zeroGradients();
         optimizer.restore(new AdamState(savedSteps, tensors.apply(FIRST_MOMENT), tensors.apply(SECOND_MOMENT)));
 
-        System.arraycopy(tensors.apply(AVERAGE), 0, average, 0, average.length);
+        average.close();
+        average = parameters.store(tensors.apply(AVERAGE).clone());
         steps = savedSteps;
     }
 }

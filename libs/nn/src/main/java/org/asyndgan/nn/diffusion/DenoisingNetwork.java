@@ -1,7 +1,10 @@
 package org.asyndgan.nn.diffusion;
 
 import java.util.Arrays;
+import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.device.DeviceTraining;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
@@ -23,7 +26,11 @@ public final class DenoisingNetwork implements AutoCloseable {
 
     /** Returns the estimate D(x) of the clean images, [B, C, H, W]; it is not clipped to [−1, 1]. */
     public FloatTensor denoise(NoisyBatch batch) {
-        return network.forward(architecture.inputs(batch)).get(Denoiser.DENOISED);
+        NamedTensors inputs = architecture.inputs(batch);
+        return network.onDevice()
+                .map(device -> device.predict(inputs))
+                .orElseGet(() -> network.forward(inputs))
+                .get(Denoiser.DENOISED);
     }
 
     /**
@@ -44,6 +51,10 @@ public final class DenoisingNetwork implements AutoCloseable {
                 .times(inputs.constant(weighted))
                 .sum()
                 .dividedBy(target.size());
+        Optional<DeviceTraining> device = network.onDevice();
+        if (device.isPresent()) {
+            return device.get().learn(architecture.inputs(batch), loss, target);
+        }
         Loss.Result result = loss.evaluate(network.forward(architecture.inputs(batch)), target);
         network.accumulateGradients(result.gradient());
         return result.value();

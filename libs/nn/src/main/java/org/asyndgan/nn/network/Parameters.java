@@ -64,6 +64,15 @@ public final class Parameters {
         weights.zeroGradients();
     }
 
+    /** Scales a finite gradient down to an L2 norm of at most 1, and returns its norm before that. */
+    public double clipGradients() {
+        double norm = weights.gradientNorm();
+        if (norm > 1 && Double.isFinite(norm)) {
+            weights.scaleGradients((float) (1 / norm));
+        }
+        return norm;
+    }
+
     /** Copies the current values within backend memory; the caller closes the copy. */
     public StoredVector stored() {
         return weights.stored();

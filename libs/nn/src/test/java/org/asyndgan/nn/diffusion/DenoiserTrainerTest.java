@@ -8,6 +8,8 @@ import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DenoiserTrainerTest {
 
@@ -43,6 +45,20 @@ class DenoiserTrainerTest {
 
             assertThat(trainer.step(0)).isNaN();
             assertThat(network.parameters().values()).isEqualTo(before);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 4, 5, 0.6", "0.3, 0.4, 0.5, 0.3"})
+    void clipsOnlyAGradientWhoseNormExceedsOne(float first, float last, double norm, float clippedFirst) {
+        try (var network = new DenoisingNetwork(SMALL, 1)) {
+            float[] gradient = new float[network.parameters().count()];
+            gradient[0] = first;
+            gradient[gradient.length - 1] = last;
+            network.parameters().assignGradients(gradient);
+
+            assertThat(network.parameters().clipGradients()).isCloseTo(norm, within(1e-6));
+            assertThat(network.parameters().gradients()[0]).isCloseTo(clippedFirst, within(1e-6f));
         }
     }
 
