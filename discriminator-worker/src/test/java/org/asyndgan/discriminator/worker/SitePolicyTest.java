@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -104,6 +105,14 @@ class SitePolicyTest {
     @Test
     void theHospitalPageListsTheDefaults() throws IOException {
         assertThat(Files.readString(Path.of("../docs/hospital.md"))).contains(SitePolicy.DEFAULT_RULES);
+    }
+
+    @Test
+    void theDefaultRulesAcceptTheLargePreset() throws IOException {
+        String preset = Files.readString(Path.of("../tools/cli/src/main/resources/org/asyndgan/cli/plan/large.json"));
+        RunSettings run = RunSettings.DEFAULT.with("image.size", 512).with(RunSettings.valuesIn(preset));
+
+        assertThatCode(() -> policy().check(run)).doesNotThrowAnyException();
     }
 
     private static SitePolicy policy(String... allow) {

@@ -15,7 +15,7 @@ public enum Preset {
     /** The demo's run: a few minutes at 64 pixels. */
     QUICK,
     DEFAULT,
-    /** Larger networks and five times the steps, for a GPU. */
+    /** Larger networks and batches, and five times the steps, for a GPU. */
     LARGE,
     /** The paper's networks and learning rates, without a draft. */
     PAPER,
