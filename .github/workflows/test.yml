@@ -19,7 +19,9 @@ jobs:
           - {java: 17, flags: "-T2 -Plong,confluent-repo -Dorg.asyndgan.schedules=150"}
           - {java: 21, flags: ""}
           - {java: 25, flags: ""}
-    runs-on: ubuntu-24.04
+          - {java: 17, flags: "", os: ubuntu-24.04-arm}
+          - {java: 17, flags: "", os: macos-15}
+    runs-on: ${{ matrix.os || 'ubuntu-24.04' }}
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
@@ -27,6 +29,9 @@ jobs:
         with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
       - run: ./mvnw -B -ntp ${{ matrix.flags }} verify
       - run: infra/slowest-tests
+      # The launcher chooses the platform's engine, which on Apple silicon is not the one that the tests use.
+      - if: matrix.os
+        run: ./asyndgan demo
 
   release:
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'

@@ -15,6 +15,10 @@ RUN if [ ! -d infra/image/target/layers ]; then \
     fi
 
 FROM ${RUNTIME} AS worker
+# ND4J's jars include the OpenMP library for x86-64, but not for ARM.
+RUN [ "$(uname -m)" != aarch64 ] || { \
+        apt-get update && apt-get install -y --no-install-recommends libgomp1 && rm -rf /var/lib/apt/lists/*; \
+    }
 # Same user id as Kafka's image, so that both can read a shared volume.
 RUN (getent passwd 1000 >/dev/null || useradd --uid 1000 --home-dir /nonexistent --no-create-home --shell /usr/sbin/nologin asyndgan) \
     && mkdir -p /state /results /federation \

@@ -48,6 +48,26 @@
         </plugins>
       </build>
     </profile>
+    <!-- Comes after the profiles above, in order to override them. -->
+    <profile>
+      <id>linux-arm64</id>
+      <activation><os><name>linux</name><arch>aarch64</arch></os></activation>
+      <properties><skipTests>true</skipTests></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals><goal>run</goal></goals>
+                <configuration><target><echo>SKIPPED: the tests of the torch engine, which has no build for ARM Linux</echo></target></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>torch-gpu</id>
       <dependencies>

@@ -19,6 +19,13 @@ public final class JvmErrors {
                         + " JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images. A worker resumes from its last"
                         + " snapshot. (" + ErrorCode.OUT_OF_MEMORY + ")");
             }
+            // JavaCPP attaches the system's reason as the cause.
+            if (cause instanceof UnsatisfiedLinkError
+                    && String.valueOf(cause.getCause()).contains("libgomp.so.1: cannot open")) {
+                return Optional.of(
+                        ErrorCode.NATIVE_LIBRARY_NOT_LOADED.appendTo("The engine needs the OpenMP library, which is"
+                                + " missing. Install the package libgomp1 (Debian, Ubuntu) or libgomp (Red Hat)."));
+            }
             if (cause instanceof UnsatisfiedLinkError) {
                 return Optional.of("A native library cannot be loaded (" + cause.getMessage()
                         + "). Libraries are unpacked into the temporary folder and into ~/.javacpp; if those are full"

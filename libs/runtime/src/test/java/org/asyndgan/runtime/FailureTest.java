@@ -55,4 +55,12 @@ class FailureTest {
                                 + " -Dorg.bytedeco.javacpp.cachedir=DIR\". (ADG-619)",
                         true));
     }
+
+    @Test
+    void aMissingOpenMpLibraryNamesItsPackage() {
+        Throwable onArm = new UnsatisfiedLinkError("no jnind4jcpu in java.library.path")
+                .initCause(new UnsatisfiedLinkError("libjnind4jcpu.so: libgomp.so.1: cannot open shared object file"));
+
+        assertThat(Failure.of("site", onArm).toString()).contains("Install the package libgomp1", "ADG-619");
+    }
 }

@@ -30,6 +30,7 @@ class LauncherScriptTest {
                 Files.createDirectory(clone.resolve("infra")).resolve("build"));
         Files.createDirectories(clone.resolve("tools/cli"));
         Files.createFile(clone.resolve("pom.xml"));
+        program(clone.resolve("tools/sw_vers"), "echo 15.0");
         program(clone.resolve("mvnw"), "echo \"$@\" >\"$(dirname \"$0\")/asked\"; exit 1");
     }
 
@@ -67,6 +68,20 @@ class LauncherScriptTest {
                 .isEqualTo("There is no build of " + options + " for " + system + "-" + machine
                         + ". Use nd4j with cpu (Linux, macOS), torch with cpu (x86-64 Linux, Apple silicon) or either"
                         + " with cuda (x86-64 Linux).");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MINGW64_NT-10.0, x86_64, '',     '',            wsl --install",
+        "Darwin,          x86_64, 12.2,   '',            needs macOS 13",
+        "Darwin,          arm64,  14.7.1, '',            add --engine nd4j",
+        "Darwin,          arm64,  14.7.1, --engine nd4j, Building AsynDGAN",
+    })
+    void namesTheRemedyOnWindowsAndOnAnOldMac(String system, String machine, String macOs, String options, String said)
+            throws Exception {
+        program(clone.resolve("tools/sw_vers"), "echo " + macOs);
+
+        assertThat(run(system, machine, options)).contains(said);
     }
 
     @Test

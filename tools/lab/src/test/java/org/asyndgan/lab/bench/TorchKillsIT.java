@@ -13,10 +13,13 @@ import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.runtime.StopSignal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills in every stage in async mode, of workers on libtorch, whose weights lie outside the JVM. */
 @Tag("release")
+@DisabledOnOs(value = OS.LINUX, architectures = "aarch64", disabledReason = "libtorch has no build for ARM Linux")
 class TorchKillsIT {
 
     private static final long STEPS = 130;
