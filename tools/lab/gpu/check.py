@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Checks and times the torch engine on this machine, and prints one JSON object. run.sh starts it; see there.
 
-The checks share BUDGET seconds (470). A check that fails or runs out of time reports the reason as its result.
+The checks share BUDGET seconds (470). A check that fails or runs out of time reports the reason as its result,
+and the exit status is then 1. TRAINING has the flags of the run; SETTING and JMH configure the benchmark.
 """
 import json
 import os
@@ -21,7 +22,8 @@ END = time.monotonic() + float(os.environ.get("BUDGET", "470"))
 SETTING = os.environ.get("SETTING", "C")
 TRAINING = os.environ.get(
     "TRAINING",
-    "--preset paper --image-size 256 --steps 40 --segmentation-steps 40 --segmentation-width 32").split()
+    "--preset large --image-size 256 --steps 80 --draft-site-steps 40 --generator-samples 64 --segmentation-steps 40").split()
+JMH = os.environ.get("JMH", "").split()
 OUT = Path(tempfile.mkdtemp(prefix="asyndgan-gpu-"))
 
 
@@ -111,7 +113,9 @@ def same_bits():
     """Fifty steps of three networks, in two processes at the same time."""
     runs = [start("org.asyndgan.nn.network.TrainingRun") for _ in range(2)]
     found = [last_line(run()) for run in runs]
-    return {"same": found[0] == found[1], "hashes": found}
+    if found[0] != found[1]:
+        raise RuntimeError(f"the hashes differ: {found}")
+    return {"hash": found[0]}
 
 
 def host_memory():
@@ -120,10 +124,10 @@ def host_memory():
 
 
 def compute():
-    """Steps of generator, discriminator and U-Net, milliseconds."""
+    """The time of one step of each network, in milliseconds."""
     table = OUT / "steps.json"
-    said = start("org.openjdk.jmh.Main", "NetworkBenchmark.engine", "-p", f"setting={SETTING}",
-                 "-p", "network=GENERATOR,DISCRIMINATOR,UNET,RESNET,PATCH_GAN", "-rf", "json", "-rff", str(table))()
+    said = start("org.openjdk.jmh.Main", "NetworkBenchmark.engine", "-p", f"setting={SETTING}", "-foe", "true", *JMH,
+                 "-p", "network=GENERATOR,DISCRIMINATOR,UNET,DENOISER,SAMPLER,RESNET,PATCH_GAN", "-rf", "json", "-rff", str(table))()
     return {"engine": re.search(r"libtorch \d.*", said)[0], "ms": {
         result["params"]["network"]: round(result["primaryMetric"]["score"], 3) for result in json.loads(table.read_text())}}
 
@@ -163,6 +167,7 @@ def main():
         results.setdefault("memory, MiB", {})[name] = memory.peak()
     say(f"done; logs are in {OUT}")
     print(json.dumps(results, indent=1))
+    sys.exit(any("failed" in results[name] for name, _ in checks))
 
 
 main()

@@ -5,6 +5,7 @@
 #   tools/lab/gpu/run.sh parts FOLDER [SIZE]   compresses the folder into files of at most SIZE (58M); only the training
 #                                          check needs FOLDER.train-*, all checks need FOLDER.engine-*
 #   FOLDER/run.sh check                    on the GPU machine: runs all checks within 8 minutes, prints one JSON object
+#   tools/lab/gpu/run.sh pretend FOLDER        without a GPU: packs, and runs tiny checks on the device of pretend_cuda.cpp
 #
 # The machine needs glibc 2.35, a driver for CUDA 13, and PyTorch for CUDA 13, which supplies CUDA and cuDNN.
 # DEVICE=cpu packs and checks for a CPU. ARCHITECTURES selects the GPU code to pack: 90 (H100, H200) by default, or "all".
@@ -97,9 +98,30 @@ check() {
   exec python3 "$here/check.py"
 }
 
+pretend() {
+  local folder native version tool
+  for tool in g++ micromamba python3 unzip; do
+    command -v "$tool" >/dev/null || { say "The pretend CUDA device needs $tool; install it."; exit 69; }
+  done
+  folder=$(realpath -m -- "$1")
+  native=$folder/native
+  DEVICE=cpu "$here/run.sh" pack "$folder"
+  # The jars have no C++ headers.
+  version=$(sed -n 's/.*<pytorch.version>\([0-9.]*\)-.*/\1/p' "$here/../../../pom.xml")
+  micromamba create -q -y -p "$folder/libtorch" -c conda-forge --no-deps "libtorch=$version=cpu_generic*" >&2
+  g++ -std=c++17 -shared -fPIC -I"$folder/libtorch/include" "$here/pretend_cuda.cpp" -o "$native/libtorch_cuda.so" \
+    -L"$native" -ltorch_cpu -lc10
+  LD_LIBRARY_PATH=$native python3 -c 'import ctypes; assert ctypes.CDLL("libtorch_cuda.so").rejectsMixedDevices()'
+  # The images are larger than the drafts, so that the refiner enlarges them.
+  export TRAINING='--image-size 72 --steps 16 --draft-site-steps 4 --draft-width 4 --generator-width 8
+    --discriminator-width 8 --generator-samples 16 --segmentation-steps 6 --segmentation-width 4'
+  DEVICE=cuda BUDGET=3600 SETTING=DEFAULT JMH='-f 0 -wi 0 -i 1' "$folder/run.sh" check
+}
+
 case "${1:-}" in
   pack) pack "${2:?run.sh pack FOLDER}" ;;
   parts) parts "${2:?run.sh parts FOLDER [SIZE]}" "${3:-58M}" ;;
   check) check ;;
-  *) say "Usage: tools/lab/gpu/run.sh pack FOLDER, tools/lab/gpu/run.sh parts FOLDER, FOLDER/run.sh check"; exit 2 ;;
+  pretend) pretend "${2:?run.sh pretend FOLDER}" ;;
+  *) say "Usage: tools/lab/gpu/run.sh pack|pretend FOLDER, tools/lab/gpu/run.sh parts FOLDER, FOLDER/run.sh check"; exit 2 ;;
 esac
