@@ -59,7 +59,7 @@
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <phase>validate</phase>
+                <phase>test</phase>
                 <goals><goal>run</goal></goals>
                 <configuration><target><echo>SKIPPED: the tests of the torch engine, which has no build for ARM Linux</echo></target></configuration>
               </execution>

@@ -11,10 +11,8 @@
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>base</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- Both native builds are on the class path; the engine loads the one that the CPU supports. -->
     <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId></dependency>
     <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId><classifier>${nd4j.natives}</classifier><scope>runtime</scope></dependency>
-    <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId><classifier>${nd4j.natives.wide}</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>org.bytedeco</groupId><artifactId>javacpp</artifactId><classifier>${nd4j.platform}</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>org.bytedeco</groupId><artifactId>openblas</artifactId><classifier>${nd4j.platform}</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>org.bytedeco</groupId><artifactId>dnnl</artifactId></dependency>
@@ -24,6 +22,14 @@
   </dependencies>
 
   <profiles>
+    <!-- This platform has a second native build; the engine loads the best one that the CPU supports. -->
+    <profile>
+      <id>linux-x86_64</id>
+      <activation><os><name>linux</name><arch>amd64</arch></os></activation>
+      <dependencies>
+        <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId><classifier>linux-x86_64-onednn-avx512</classifier><scope>runtime</scope></dependency>
+      </dependencies>
+    </profile>
     <!-- Convolutions on an NVIDIA GPU of compute capability 3.7 to 8.9; see docs/gpu.md. With these jars,
          ND4J does not run on the CPU. -->
     <profile>
