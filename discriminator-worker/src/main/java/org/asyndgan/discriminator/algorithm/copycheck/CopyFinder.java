@@ -30,6 +30,7 @@ public final class CopyFinder {
     public static final double MAX_THRESHOLD = 0.9;
 
     private static final int MAX_CALIBRATION_IMAGES = 256;
+    private static final int MAX_EDGE_ROUNDS = 4;
 
     /** The correlation from which two real images probably show one person. */
     private static final double SAME_PATIENT = 0.7;
@@ -41,11 +42,15 @@ public final class CopyFinder {
     private final ImageIndex index;
     private final Map<Integer, Calibration> calibrations = new TreeMap<>();
 
-    /** Takes the arguments of an {@link ImageIndex}. */
+    /** Builds an {@link ImageIndex} that leaves out as many edges as it needs to tell whole images of strangers apart. */
     CopyFinder(RunSettings run, SharedMasks masks, ComparedSize frame, Function<String, TrainingSample> wholeSamples) {
 
         this.frame = frame;
-        this.index = new ImageIndex(run, masks, frame, wholeSamples);
+        var built = new ImageIndex(run, masks, frame, wholeSamples, 1);
+        for (int rounds = 2; rounds <= MAX_EDGE_ROUNDS && frame.isWhole() && built.hasSharedEdge(); rounds++) {
+            built = new ImageIndex(run, masks, frame, wholeSamples, rounds);
+        }
+        this.index = built;
         List<MaskUse> uses = calibrationImages(masks);
         for (int channel : index.channels()) {
             double[] nearest = uses.stream()

@@ -60,8 +60,12 @@ final class ImageDetail {
     /** The weighted detail, normalised to unit length; zero if the mask explains the whole image. */
     private final float[] detail;
 
-    /** Takes the mean of a range of a square sample's channels. */
-    ImageDetail(TrainingSample real, int firstChannel, int channels) {
+    /**
+     * Takes the mean of a range of a square sample's channels.
+     *
+     * @param edgeRounds how often the strongest of the remaining edges are left out
+     */
+    ImageDetail(TrainingSample real, int firstChannel, int channels, int edgeRounds) {
         int size = real.labels().width();
         int[] classes = new int[size * size];
         Arrays.setAll(
@@ -85,9 +89,11 @@ final class ImageDetail {
         }
         fromMask.add(regionMeans(pixels, regions));
         fitResponses(fromMask);
-        markStrongEdges(energy(beyondMask(pixels)));
-        // Otherwise the edges would remain in the region means and the responses that are subtracted elsewhere.
-        fitResponses(fromMask);
+        for (int round = 0; round < edgeRounds; round++) {
+            markStrongEdges(energy(beyondMask(pixels)));
+            // Otherwise the edges would remain in the region means and the responses that are subtracted elsewhere.
+            fitResponses(fromMask);
+        }
         float[] unweighted = beyondMask(pixels);
         double meanSquare = dot(unweighted, unweighted) / unweighted.length;
         if (meanSquare > minEnergy) {

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
@@ -41,6 +43,12 @@ final class ImageIndex {
 
     private static final int CANDIDATES = 3;
 
+    /** The images share an edge if more than a quarter of 32 pairs of strangers reach this correlation. */
+    private static final double SHARED_EDGE = 0.5;
+
+    private static final int SHARED_EDGE_PARTS = 4;
+    private static final int SAMPLED_PAIRS = 32;
+
     /** Another view is a candidate only if its similarity exceeds this fraction of that of the image's own view. */
     private static final double RIVAL = 0.8;
 
@@ -56,6 +64,7 @@ final class ImageIndex {
     private final RunSettings run;
     private final SharedMasks masks;
     private final ComparedSize frame;
+    private final int edgeRounds;
     private final Function<String, TrainingSample> wholeSamples;
     private final List<Dihedral> symmetries;
     private final Map<String, String> patientByMask = new HashMap<>();
@@ -65,14 +74,21 @@ final class ImageIndex {
      * Reads every real image once.
      *
      * @param wholeSamples returns the real sample of a mask id, at the frame's size
+     * @param edgeRounds see {@link ImageDetail}
      */
-    ImageIndex(RunSettings run, SharedMasks masks, ComparedSize frame, Function<String, TrainingSample> wholeSamples) {
+    ImageIndex(
+            RunSettings run,
+            SharedMasks masks,
+            ComparedSize frame,
+            Function<String, TrainingSample> wholeSamples,
+            int edgeRounds) {
 
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.run = run;
         this.masks = masks;
         this.frame = frame;
+        this.edgeRounds = edgeRounds;
         this.wholeSamples = wholeSamples;
         List<List<String>> ids = masks.idsOfCases();
         for (List<Integer> images : masks.imagesByPatient()) {
@@ -168,6 +184,30 @@ final class ImageIndex {
                 .toList();
     }
 
+    /**
+     * Whether, in some channel, many whole images resemble an arbitrary other patient's. That shows an edge which all of
+     * them share, such as the rim of a fundus camera. Duplicates would resemble only each other.
+     */
+    boolean hasSharedEdge() {
+        for (List<View> views : viewsByChannel.values()) {
+            List<View> sampled = EvenlySpaced.of(views, SAMPLED_PAIRS);
+            long alike = IntStream.range(0, sampled.size())
+                    .filter(i ->
+                            areAlikeStrangers(sampled.get(i), sampled.get((i + sampled.size() / 2) % sampled.size())))
+                    .count();
+            if (SHARED_EDGE_PARTS * alike > sampled.size()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean areAlikeStrangers(View one, View other) {
+        FloatTensor image = grey(known(wholeSamples.apply(one.mask())), one.channel());
+        return !one.patient().equals(other.patient())
+                && match(orientations(image, new MaskUse(one.mask(), 0)), other).correlation() >= SHARED_EDGE;
+    }
+
     /** Undoes each of the run's symmetries, and the flip that the batch claims, which the centre is free to choose. */
     private List<Orientation> orientations(FloatTensor image, MaskUse use) {
         return Stream.concat(symmetries.stream(), Stream.of(new Dihedral(use.flip()).inverse()))
@@ -231,7 +271,7 @@ final class ImageIndex {
     private RealPatch patch(TrainingSample real, int channel) {
         FloatTensor image = known(real);
         return new RealPatch(
-                new ImageDetail(real.withImage(image), channel, run.isRgb() ? image.dim(0) : 1),
+                new ImageDetail(real.withImage(image), channel, run.isRgb() ? image.dim(0) : 1, edgeRounds),
                 grid(image, channel).content());
     }
 

@@ -118,6 +118,37 @@ class CopyCheckTest {
         }
     }
 
+    @Test
+    void aRimThatAllImagesShareNeitherRaisesAnAlarmNorHidesACopy() {
+        TexturedSite eyes = TexturedSite.of(
+                RUN,
+                IntStream.range(0, PATIENTS).mapToObj(CopyCheckTest::fundus).toList());
+        CopyCheck ofEyes = eyes.check(Mode.PAUSE);
+
+        assertThat(ofEyes.check(eyes.batch(0, 0, fundus(100).image()))).isEmpty();
+        assertThat(ofEyes.check(eyes.batch(0, 3, eyes.real(3))).map(Alarm::image))
+                .hasValue(3);
+        assertThat(CopyFinder.forDrafts(RUN, eyes.masks())
+                        .shareResemblingOthers(eyes.masks().idsOfCases().get(0)))
+                .isZero();
+    }
+
+    /** A faintly textured disc on black that is brighter towards the right, with an empty mask. */
+    private static TrainingSample fundus(int patient) {
+        double[] cells =
+                new SplittableRandom(patient).doubles(16 * 16, -0.03, 0.03).toArray();
+        FloatTensor image = FloatTensor.generate(
+                p -> {
+                    int y = p / 64;
+                    int x = p % 64;
+                    return Math.hypot(y - 32, x - 32) > 27 ? -1 : x / 100.0 + cells[y / 4 * 16 + x / 4];
+                },
+                1,
+                64,
+                64);
+        return new TrainingSample(image, LabelMap.generate(64, 64, 2, p -> 0));
+    }
+
     @Nested
     class TheRateOfMatchingPatches {
 

@@ -153,6 +153,7 @@ public final class LocalRun {
             await(read, () -> recorder.showDenoisers(screen) || areSitesReady.getAsBoolean());
             screen.stage("Each site checks that its denoiser has not memorised those images");
             await(read, areSitesReady);
+            sites.forEach(site -> site.missingDenoiser().ifPresent(screen::note));
         }
         if (folder.local().scoring() != Scoring.SYNTHETIC_ONLY) {
             baselines.start(data, folder);

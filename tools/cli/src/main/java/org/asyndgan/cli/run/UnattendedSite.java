@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
@@ -30,6 +31,16 @@ final class UnattendedSite {
 
     String role() {
         return "site-" + name;
+    }
+
+    /** Returns why the site has no denoiser, once it has joined the run without one. */
+    Optional<String> missingDenoiser() {
+        SiteHistory history = log.history();
+        return history.openRuns().stream()
+                .map(seen -> history.denoiser(seen.sha256()))
+                .filter(verdict -> !verdict.isEmpty() && !verdict.startsWith(DenoiserVerdict.PASSED.description()))
+                .map(verdict -> "Site " + name + ": " + verdict)
+                .findAny();
     }
 
     /** Throws ADG-714 if the generator could wait for this site indefinitely. */
