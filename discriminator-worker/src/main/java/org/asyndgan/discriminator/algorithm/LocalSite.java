@@ -18,6 +18,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
@@ -73,11 +74,14 @@ public record LocalSite(
 
     private static LocalSite assemble(
             RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account, Network network) {
-        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+        // Muon would enlarge the noise of differential privacy to full-sized steps.
+        Optimizer optimizer = account.isPresent()
+                ? new Adam(network.parameters(), AdamSettings.GAN)
+                : run.discriminatorNetwork().optimizer(network.parameters());
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
         RealSamples real = RealSamples.of(run, masks, keyedRandom);
         WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
-        var discriminator = new SiteDiscriminator(run, network, adam, masks, real, warmUp, account);
+        var discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, account);
         DenoiserPlan plan = denoiserPlan(run, masks, secret);
         return new LocalSite(
                 masks,

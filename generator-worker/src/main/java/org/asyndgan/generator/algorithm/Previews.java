@@ -15,13 +15,16 @@ public final class Previews {
 
     private static final int PREVIEWS = 8;
     private static final int PREVIEWS_PER_SITE = 2;
+    private static final int MIN_STEPS_PER_PATCH = 10;
 
     private Previews() {}
 
-    /** Previews are due after the first step, and then up to 50 times per run. */
+    /** Previews are due after the first step, and then up to 50 times per run. They are whole images, so they are rarer if an image has many patches. */
     static boolean areDue(FoldRecord record, RunSettings run) {
         long step = record.made().step();
-        return !record.folds().isEmpty() && (step == 1 || step % Math.max(10, run.steps() / 50) == 0);
+        int patchesPerSide = run.image().size() / run.patchSize();
+        long interval = Math.max((long) MIN_STEPS_PER_PATCH * patchesPerSide * patchesPerSide, run.steps() / 50);
+        return !record.folds().isEmpty() && (step == 1 || step % interval == 0);
     }
 
     /** Generates previews for the centre from fixed real masks and seeds. Sites that join later or are excluded do not renumber the other probes. */

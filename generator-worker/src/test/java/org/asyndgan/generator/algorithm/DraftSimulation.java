@@ -1,6 +1,7 @@
 package org.asyndgan.generator.algorithm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
@@ -402,6 +403,22 @@ class DraftSimulation {
     }
 
     @Test
+    void aRefinerThatLeavesItsDraftsStopsAtTheSameStepAfterARestart() {
+        run = run.with(Map.of("steps", 400, "learningRate", 0.01, "mode", FoldMode.SYNC));
+        bright.pullToGrey = -1;
+        start(bright);
+        runTo(25);
+        loop.snapshot();
+
+        Throwable stop = catchThrowable(() -> runTo(400));
+        restart();
+
+        assertThat(stop).hasMessageContainingAll("refiner has diverged", "learningRate", "ADG-303");
+        assertThat(catchThrowable(() -> runTo(400))).hasMessage(stop.getMessage());
+        assertThat(loop.canPublish()).isFalse();
+    }
+
+    @Test
     void dropsAnAnswerThatIsNoImage() {
         dark.error = batch -> batch.id().sequence() == 1 ? 5 : 0;
         start(bright, dark);
@@ -545,6 +562,7 @@ class DraftSimulation {
         LabelMap mask = MASK;
         int masks = 1;
         double lesion;
+        double pullToGrey = 1e-3;
         boolean hasDenoiser = true;
         boolean isSilent;
         ToDoubleFunction<SyntheticBatch> error = batch -> 0;
@@ -581,7 +599,7 @@ class DraftSimulation {
                 FloatTensor values = FloatTensor.generate(
                         i -> batch.isDraft()
                                 ? truth(i % MASK.size()) + error.applyAsDouble(batch)
-                                : 1e-3 * batch.images().at(i),
+                                : pullToGrey * batch.images().at(i),
                         batch.images().shape());
                 var report = new SiteReport(0, 0, 0, 0, 1, 0);
                 end.answer(new SiteGradient(batch.id(), batch.generatedBy(), values, report), delivery.offset() + 1);

@@ -20,6 +20,7 @@ import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.ClassLayout;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Plane;
@@ -271,9 +272,10 @@ public record RunSettings(
         return patchSize() < image.size();
     }
 
-    /** The side of what the U-Nets train on. They must recognise organs, and so need more context than the GAN. */
-    public int uNetPatchSize() {
-        return Math.min(image.size(), 2 * patchSize());
+    /** Pads an image to a size that the U-Net accepts. Like nnU-Net's, it sees whole slices, and so whole organs. */
+    public Frame uNetFrame() {
+        int multiple = uNet().sizeMultiple();
+        return new Frame(image.size(), image.size(), (image.size() + multiple - 1) / multiple * multiple);
     }
 
     /** Whether the sites are asked which slices form a volume, so that synthetic cases can be volumes. */
@@ -340,7 +342,8 @@ public record RunSettings(
     }
 
     public UNet uNet() {
-        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth());
+        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth())
+                .forImageSize(image.size());
     }
 
     /** The settings for loading images and masks. Flips and rotations are added later, during training. */
@@ -411,7 +414,7 @@ public record RunSettings(
                             "Width and height of the images in training, in pixels. An image that is not square is padded, and the padding is removed on export")
                     int size,
             @Help(
-                            "Side of the patches on which the refiner is trained, in pixels. The U-Nets use patches twice as wide. The paper's generator is trained on whole images instead")
+                            "Side of the patches on which the refiner is trained, in pixels. The paper's generator is trained on whole images instead")
                     int patch,
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
                     List<String> channels,
@@ -567,7 +570,9 @@ public record RunSettings(
             @Help("Number of U-Net training steps") long steps,
             @Help("Number of samples per U-Net training step") int batchSize,
             @Help("Number of feature maps in the U-Net's top level") int width,
-            @Help("Number of downsampling stages in the U-Net") int depth,
+            @Help(
+                            "Number of downsampling stages in the U-Net, after those that bring the image down to at most 96 pixels")
+                    int depth,
             @Help("Learning rate of the U-Net") double learningRate,
             @Help("U-Net augmentation: strong, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
                     String augmentation) {

@@ -2,28 +2,23 @@ package org.asyndgan.segmentation.algorithm;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Prefetcher;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.loss.DiceCeLoss;
 import org.asyndgan.nn.loss.MarginalLoss;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
@@ -34,7 +29,7 @@ import org.asyndgan.segmentation.algorithm.TrainingSequence.DevicePatch;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
 
 /**
- * Trains and scores one U-Net, using Adam and cross-entropy plus Dice loss.
+ * Trains and scores one U-Net, using Muon and cross-entropy plus Dice loss.
  *
  * <p>All U-Nets of a run have the same schedule and, unless they are pre-trained, the same initial weights, so their
  * scores differ only by their training data. The same samples give bit-identical results. Images
@@ -70,7 +65,7 @@ public final class SegmentationTraining implements AutoCloseable {
                 run,
                 validation,
                 run.uNet().open(new Seed(run.seed()).at("unet weights").value()),
-                parameters -> new Adam(parameters, AdamSettings.SUPERVISED));
+                UNet::optimizer);
     }
 
     SegmentationTraining(
@@ -81,34 +76,12 @@ public final class SegmentationTraining implements AutoCloseable {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer.apply(network.parameters());
-        this.validation = validation.stream().anyMatch(TrainingSample::hasForeground) ? tiles(validation) : List.of();
-    }
-
-    /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
-    private List<TrainingSample> tiles(List<TrainingSample> images) {
-        if (run.uNetPatchSize() == run.image().size()) {
-            return images;
-        }
-        // Only the positions are kept, because the images may not fit into the heap.
-        Map<Boolean, List<Supplier<TrainingSample>>> byForeground =
-                new TreeMap<>(Map.of(false, new ArrayList<>(), true, new ArrayList<>()));
-        for (int i = 0; i < images.size(); i++) {
-            int index = i;
-            TrainingSample image = images.get(i);
-            for (Crop tile : Crop.grid(image.labels().height(), image.labels().width(), run.uNetPatchSize())) {
-                byForeground.get(image.cropped(tile).hasForeground()).add(() -> images.get(index)
-                        .cropped(tile));
-            }
-        }
-        List<Supplier<TrainingSample>> kept = byForeground.values().stream()
-                .flatMap(tiles -> EvenlySpaced.of(tiles, images.size()).stream())
-                .toList();
-        return new LazyList<>(kept.size(), i -> kept.get(i).get());
+        this.validation = validation.stream().anyMatch(TrainingSample::hasForeground) ? validation : List.of();
     }
 
     /** The memory needed for training, excluding the samples. */
     public static MemoryEstimate memory(RunSettings run) {
-        int side = run.uNetPatchSize();
+        int side = run.uNetFrame().rows();
         return run.uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
@@ -297,17 +270,14 @@ public final class SegmentationTraining implements AutoCloseable {
     /** The most likely class of every pixel, averaged over the flips of the run's symmetry. */
     public List<LabelMap> predict(List<FloatTensor> images) {
         var prediction = new AveragedPrediction(network, run.image().symmetry().flips());
-        if (run.uNetPatchSize() < images.get(0).dim(1)) {
-            var tiled = new TiledPrediction(prediction, run.uNetPatchSize());
-            return images.stream().map(tiled::of).map(LabelMap::mostLikely).toList();
-        }
+        Frame frame = run.uNetFrame();
         int size = run.segmentation().batchSize();
         List<LabelMap> masks = new ArrayList<>(images.size());
-        for (int from = 0; from < images.size(); from += size) {
-            FloatTensor found =
-                    prediction.of(FloatTensor.stack(images.subList(from, Math.min(images.size(), from + size))));
+        for (List<FloatTensor> batch : LazyList.partition(images, size)) {
+            FloatTensor found = prediction.of(
+                    FloatTensor.stack(batch.stream().map(frame::around).toList()));
             for (int i = 0; i < found.dim(0); i++) {
-                masks.add(LabelMap.mostLikely(found.row(i)));
+                masks.add(frame.inside(LabelMap.mostLikely(found.row(i))));
             }
         }
         return masks;

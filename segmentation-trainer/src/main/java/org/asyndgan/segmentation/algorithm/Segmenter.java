@@ -21,6 +21,7 @@ public final class Segmenter {
 
     private final DatasetSettings settings;
     private final int classes;
+    private final int window;
     private final TiledPrediction prediction;
 
     /** Uses a U-Net of this run; the caller closes it. */
@@ -28,7 +29,8 @@ public final class Segmenter {
         this.settings = run.dataset();
         this.classes = run.image().labels().size();
         var averaged = new AveragedPrediction(network, run.image().symmetry().flips());
-        this.prediction = new TiledPrediction(averaged, run.uNetPatchSize());
+        this.window = run.uNetFrame().rows();
+        this.prediction = new TiledPrediction(averaged, window);
     }
 
     /**
@@ -44,7 +46,7 @@ public final class Segmenter {
     /** Like {@link #predict(Scan)}, and reports the completed fraction of the case after each window. */
     public LabelMap predict(Scan scan, DoubleConsumer progress) {
         Resize size = scan.scaled(settings);
-        Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
+        Frame frame = new Frame(size.height(), size.width(), window);
         Resize original = new Resize(scan.height(), scan.width());
         int plane = scan.height() * scan.width();
         byte[] stacked = new byte[scan.slices() * plane];

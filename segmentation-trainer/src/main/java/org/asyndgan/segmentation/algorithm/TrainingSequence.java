@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.protocol.RunSettings;
@@ -18,9 +16,9 @@ import org.asyndgan.protocol.RunSettings;
 /**
  * The endless sequence of patches that a U-Net is trained on. Each is a pure function of its position. Thread-safe.
  *
- * <p>As in nnU-Net's data loader, every patch is cropped afresh, and a third of them show foreground, class first: a
- * class is sampled uniformly, then a sample that has it, then one of its pixels. A small or rare lesion is thus sampled
- * as often as a large organ. The other patches are cropped anywhere, from samples that are reshuffled in each epoch.
+ * <p>A patch is a whole sample, padded for the U-Net. As in nnU-Net's data loader, a third of them show foreground, class
+ * first: a class is sampled uniformly, and then a sample that has it. A rare lesion is thus sampled as often as a common
+ * organ. The other samples are reshuffled in each epoch.
  */
 final class TrainingSequence {
 
@@ -83,27 +81,18 @@ final class TrainingSequence {
     private TrainingSample patch(long position, SplittableRandom random) {
         TrainingSample patch;
         if (classes.isEmpty()) {
-            patch = cropped(shuffled(position), k -> true, random);
+            patch = samples.get(shuffled(position));
         } else if (position % FOREGROUND_EVERY == 0) {
             int chosen = classes.get(random.nextInt(classes.size()));
             List<Integer> showing = samplesByClass.get(chosen);
-            patch = cropped(showing.get(random.nextInt(showing.size())), k -> k == chosen, random);
+            patch = samples.get(showing.get(random.nextInt(showing.size())));
         } else {
             // Foreground patches take no place in an epoch, so that it skips no sample.
-            patch = cropped(shuffled(position - position / FOREGROUND_EVERY - 1), k -> true, random);
+            patch = samples.get(shuffled(position - position / FOREGROUND_EVERY - 1));
         }
         Dihedral symmetry = run.image().symmetry().sample(random);
-        return patch.transformed(symmetry::of, symmetry::of);
-    }
-
-    /** Crops a sample around a random pixel of the given classes, unless the U-Net takes whole images. */
-    private TrainingSample cropped(int index, IntPredicate isAnchor, SplittableRandom random) {
-        TrainingSample sample = samples.get(index);
-        if (run.uNetPatchSize() == run.image().size()) {
-            return sample;
-        }
-        LabelMap anchors = sample.labels().mapped(k -> isAnchor.test(k) ? 1 : 0);
-        return sample.cropped(Crop.around(anchors, 1, run.uNetPatchSize(), random));
+        Frame frame = run.uNetFrame();
+        return patch.transformed(symmetry::of, symmetry::of).transformed(frame::around, frame::around);
     }
 
     private synchronized int shuffled(long position) {

@@ -124,7 +124,7 @@ public record ExperimentSettings(
         Map<String, String> all = new TreeMap<>();
         run.values().forEach((path, value) -> all.put(path, value.toString()));
         all.keySet().removeIf(path -> !path.startsWith("image.") && !path.startsWith("segmentation."));
-        all.put("u-net-patch", Integer.toString(run.uNetPatchSize()));
+        all.put("u-net-patch", Integer.toString(run.uNetFrame().rows()));
         all.put("u-net-method", Integer.toString(U_NET_METHOD));
         for (DatasetSummary.Site site : summary.sites()) {
             int training = sites.contains(site.name()) ? site.cases(Split.TRAIN) : 0;

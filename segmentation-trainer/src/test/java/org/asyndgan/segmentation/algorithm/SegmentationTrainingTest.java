@@ -97,7 +97,7 @@ class SegmentationTrainingTest {
 
     @Test
     void samplesATinyLesionInOneSliceAsOftenAsAnOrganInAll() {
-        RunSettings run = RUN.with(Map.of("image.size", 128, "image.patch", 16, "image.labels", List.of(0, 1, 2)));
+        RunSettings run = RUN.with(Map.of("image.size", 128, "image.labels", List.of(0, 1, 2)));
         LabelMap organ = LabelMap.generate(128, 128, 3, p -> p < 4096 ? 1 : 0);
         LabelMap lesion = LabelMap.generate(128, 128, 3, p -> p == 64 * 128 + 64 ? 2 : organ.at(p));
         FloatTensor image = FloatTensor.zeros(1, 128, 128);
@@ -110,9 +110,8 @@ class SegmentationTrainingTest {
                 .filter(patch -> patch.histogram()[2] > 0)
                 .toList();
 
-        // Half of 200 foreground patches, with a standard deviation of 7, in ever new positions.
-        assertThat(withLesion).hasSizeBetween(75, 125);
-        assertThat(withLesion.stream().distinct()).hasSizeGreaterThan(60);
+        // Half of 200 foreground patches, with a standard deviation of 7, and 8 of the other 400.
+        assertThat(withLesion).hasSizeBetween(83, 133);
     }
 
     @Test
@@ -133,23 +132,19 @@ class SegmentationTrainingTest {
     }
 
     @Test
-    void trainsOnPatchesOfWhichAThirdShowATinyLesionAndPredictsWholeImages() {
+    void padsWholeImagesForTheUNetAndPredictsWithoutThePadding() {
         List<FloatTensor> shown = new ArrayList<>();
         var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
                 .forEach(row -> shown.add(input.row(row))));
-        RunSettings run = RUN.with(Map.of("image.size", 256, "image.patch", 16, "segmentation.steps", 15));
+        RunSettings run = RUN.with(Map.of("image.size", 104, "segmentation.steps", 15));
         var training = new SegmentationTraining(run, List.of(), network, Momentum::new);
-        LabelMap mask = LabelMap.generate(256, 256, 2, p -> p == 9000 ? 1 : 0);
+        LabelMap mask = LabelMap.generate(104, 104, 2, p -> p == 9000 ? 1 : 0);
         FloatTensor image = mask.oneHot().rows(1, 2);
         training.learnFrom(List.of(new TrainingSample(image, mask)));
 
         finish(training);
 
-        assertThat(shown)
-                .hasSize(60)
-                .allMatch(patch -> patch.size() == 32 * 32)
-                .filteredOn(patch -> patch.norm() > 0)
-                .hasSizeBetween(20, 24);
+        assertThat(shown).hasSize(60).allMatch(patch -> patch.size() == 112 * 112);
         assertThat(training.predict(List.of(image))).containsExactly(mask);
     }
 

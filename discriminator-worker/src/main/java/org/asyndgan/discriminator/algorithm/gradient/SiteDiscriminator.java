@@ -298,7 +298,7 @@ public final class SiteDiscriminator implements Responder {
     }
 
     /**
-     * The state of D apart from its weights and Adam's moments.
+     * The state of D apart from its weights and its optimiser's moments.
      *
      * @param steps optimiser steps, including warm-ups and steps that were skipped
      * @param answers gradients computed so far

@@ -34,6 +34,7 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.MirroredPatch;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
@@ -260,25 +261,29 @@ public final class SharedMasks {
     }
 
     private LabelMap mask(View view, Crop patch) {
-        return isMirrored(view)
-                ? patch.of(frame(view).mirrored(dataset.mask(view.caseIndex(), view.seed())))
-                : dataset.mask(view.caseIndex(), view.seed(), patch);
+        if (!isMirrored(view)) {
+            return dataset.mask(view.caseIndex(), view.seed(), patch);
+        }
+        var mirrored = new MirroredPatch(frame(view), patch);
+        return mirrored.of(dataset.mask(view.caseIndex(), view.seed(), mirrored.source()));
     }
 
     private Unlabelled unlabelled(View view, Crop patch) {
-        return isMirrored(view)
-                ? dataset.unlabelled(view.caseIndex(), view.seed(), whole())
-                        .transformed(unknown -> patch.of(frame(view).mirrored(unknown)))
-                : dataset.unlabelled(view.caseIndex(), view.seed(), patch);
+        if (!isMirrored(view)) {
+            return dataset.unlabelled(view.caseIndex(), view.seed(), patch);
+        }
+        var mirrored = new MirroredPatch(frame(view), patch);
+        return dataset.unlabelled(view.caseIndex(), view.seed(), mirrored.source())
+                .transformed(mirrored::of);
     }
 
     private TrainingSample eightBitSample(View view, Crop patch) {
-        Frame frame = frame(view);
-        return isMirrored(view)
-                ? dataset.eightBitSample(view.caseIndex(), view.seed(), whole())
-                        .transformed(frame::mirrored, frame::mirrored)
-                        .cropped(patch)
-                : dataset.eightBitSample(view.caseIndex(), view.seed(), patch);
+        if (!isMirrored(view)) {
+            return dataset.eightBitSample(view.caseIndex(), view.seed(), patch);
+        }
+        var mirrored = new MirroredPatch(frame(view), patch);
+        return dataset.eightBitSample(view.caseIndex(), view.seed(), mirrored.source())
+                .transformed(mirrored::of, mirrored::of);
     }
 
     private Set<Integer> incompleteClasses(Unlabelled unlabelled, LabelMap mask) {

@@ -48,6 +48,12 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  */
 final class AdversarialTraining {
 
+    /** The limit of {@link #distance}, for images in [−1, 1]. docs/experiments.md has the values of good and bad runs. */
+    private static final double MAX_DISTANCE = 0.6;
+
+    private static final int DISTANCE_BATCHES = 50;
+    private static final String DISTANCE = "distance-from-drafts";
+
     private final RunSettings run;
     private final Network network;
     private final Optimizer optimizer;
@@ -59,6 +65,9 @@ final class AdversarialTraining {
     private final Map<BatchId, Generated> generated = new HashMap<>();
 
     private StoredVector average;
+
+    /** The moving average of the distance between the images and their drafts, over about 50 folded batches. */
+    private float distance;
 
     /**
      * Starts from the network's current weights.
@@ -94,7 +103,10 @@ final class AdversarialTraining {
         long made = step.record().made().step();
         versions.add(made, network.parameters().stored());
         requireFinite(made);
-        average.updateAverage(versions.current(), run.generator().averaging());
+        requireNearDrafts(made);
+        // The first steps are averaged uniformly, so that a short run does not keep its initial weights.
+        double keep = Math.min(run.generator().averaging(), 1 - 1.0 / (state.adversarialSteps() + 1));
+        average.updateAverage(versions.current(), keep);
     }
 
     /** Reuses the cached forward pass if there is one. Recomputing it gives bit-identical results. */
@@ -114,6 +126,19 @@ final class AdversarialTraining {
                 .toList());
         network.accumulateGradients(penalty.with(IMAGE, gradient));
         passes.endLast();
+        batches.forEach(batch -> distance += (generated.get(batch).distance() - distance) / DISTANCE_BATCHES);
+    }
+
+    /** A step that fails here is neither journalled nor saved, so its weights cannot reach a data set or an export. */
+    private void requireNearDrafts(long step) {
+        if (!(distance <= MAX_DISTANCE)) {
+            throw new CodedException(
+                    ErrorCode.GENERATOR_DIVERGED,
+                    "The refiner has diverged at step " + step + ": it changes the pixels of its drafts by more than "
+                            + Math.round(100 * MAX_DISTANCE / 2)
+                            + " % of their range, so its images no longer show them."
+                            + " Start a new run with a lower learningRate or maxStaleness in the run file.");
+        }
     }
 
     private void requireFinite(long step) {
@@ -178,7 +203,8 @@ final class AdversarialTraining {
                             rows.get(i).stream().map(Row::use).toList(),
                             rows.get(i).stream().map(Row::sent).toList(),
                             ofBatch.get(IMAGE).shape(),
-                            inputOf(rows.get(i)).penaltyGradient(ofBatch)));
+                            inputOf(rows.get(i)).penaltyGradient(ofBatch),
+                            (float) run.generatorNetwork().distanceFromDraft(ofBatch)));
         }
         return outputs.get(IMAGE);
     }
@@ -218,6 +244,7 @@ final class AdversarialTraining {
         Map<String, Supplier<float[]>> tensors = new TreeMap<>();
         tensors.put(WEIGHTS, versions.current()::asArray);
         tensors.put(AVERAGE, average::asArray);
+        tensors.put(DISTANCE, () -> new float[] {distance});
         versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
         return new Snapshot<>(versions.earlierSteps(), tensors).with(optimizer.state());
     }
@@ -233,6 +260,7 @@ final class AdversarialTraining {
         versions.add(current, parameters.store(snapshot.tensor(WEIGHTS)));
         average.close();
         average = parameters.store(snapshot.tensor(AVERAGE));
+        distance = snapshot.tensor(DISTANCE)[0];
         optimizer.restore(snapshot.adam(state.adversarialSteps()));
     }
 
@@ -248,9 +276,10 @@ final class AdversarialTraining {
      *
      * @param shape of the network's images
      * @param penalty the gradient of the centre's own loss
+     * @param distance of its images from their drafts
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Generated(List<MaskUse> uses, List<Crop> sent, int[] shape, NamedTensors penalty) {
+    private record Generated(List<MaskUse> uses, List<Crop> sent, int[] shape, NamedTensors penalty, float distance) {
 
         FloatTensor cropped(FloatTensor images) {
             List<FloatTensor> rows = new ArrayList<>();

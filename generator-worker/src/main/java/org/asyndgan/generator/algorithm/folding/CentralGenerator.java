@@ -31,8 +31,6 @@ import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.StateDictionary;
@@ -95,14 +93,15 @@ public final class CentralGenerator implements AutoCloseable {
         this.state = RunState.initial(run);
     }
 
-    /** Creates a generator that is trained with Adam. */
+    /** Creates a generator that is trained with its architecture's optimiser. */
     public static CentralGenerator of(RunSettings run, Network network) {
         return of(run, network, Optional.empty());
     }
 
-    /** Creates a generator that is trained with Adam, possibly from pretrained weights. */
+    /** Creates a generator that is trained with its architecture's optimiser, possibly from pretrained weights. */
     public static CentralGenerator of(RunSettings run, Network network, Optional<NetworkFile> initialWeights) {
-        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialWeights);
+        return new CentralGenerator(
+                run, network, run.generatorNetwork().optimizer(network.parameters()), initialWeights);
     }
 
     /** The run's refiner or paper's generator, initialised from its seed. The caller closes it. */
@@ -145,7 +144,7 @@ public final class CentralGenerator implements AutoCloseable {
      *
      * @return the record with the checksum of the resulting weights
      * @throws IllegalStateException if the record folds a batch that is not open
-     * @throws CodedException ADG-303 if a weight became NaN or infinite
+     * @throws CodedException ADG-303 if a weight became NaN or infinite, or the refiner has left its drafts behind
      */
     public FoldRecord apply(FoldStep step) {
         FoldRecord record = step.record();
@@ -222,8 +221,8 @@ public final class CentralGenerator implements AutoCloseable {
         GeneratorMemory.ofTraining(paper, sites).require();
         Network network = network(paper);
         closers.add(network::close);
-        adversarial =
-                new AdversarialTraining(paper, network, new Adam(network.parameters(), AdamSettings.GAN), this::rowsOf);
+        adversarial = new AdversarialTraining(
+                paper, network, paper.generatorNetwork().optimizer(network.parameters()), this::rowsOf);
     }
 
     /** A borrowed style can change with the members. A replay has no cached passes, and would use the new one. */
@@ -260,11 +259,10 @@ public final class CentralGenerator implements AutoCloseable {
         for (int row = 0; row < run.batchSize(); row++) {
             DraftPool.Draft draft =
                     drafts.orElseThrow().pool().choose(style(site), batch.sequence() * run.batchSize() + row);
-            MaskUse use = masks.withPatches(site, draft.use(), 1, new Seed(random.nextLong()))
-                    .get(0);
+            MaskUse use = masks.withPatch(site, draft.use(), new Seed(random.nextLong()));
             Crop patch = use.patch(run);
             Condition condition = GeneratorInput.withDraft(
-                    run, labels(site, use), draft.image(), patch, style(site), random.nextLong());
+                    run, masks.patch(site, use), draft.image(), patch, style(site), random.nextLong());
             rows.add(new Row(use, condition, new Crop(0, 0, patch.side())));
         }
         return rows;

@@ -27,13 +27,14 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
     /**
      * Returns the refiner's condition for a part of an image.
      *
-     * @param mask the whole mask
+     * @param labels the mask of that part
      * @param draft of the whole mask, [C, S, S] at the draft's size
      */
     public static Condition withDraft(
-            RunSettings run, LabelMap mask, FloatTensor draft, Crop part, Style style, long seed) {
-        LabelMap labels = part.of(mask);
-        FloatTensor enlarged = style.withBlackBackground(Enlargement.of(draft, mask.height(), part), labels);
+            RunSettings run, LabelMap labels, FloatTensor draft, Crop part, Style style, long seed) {
+
+        FloatTensor enlarged =
+                style.withBlackBackground(Enlargement.of(draft, run.image().size(), part), labels);
         return new Condition(asRow(labels.oneHot()), asRow(enlarged), codeOf(run, style.site()), seed);
     }
 
@@ -51,7 +52,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
                 conditions.stream().map(architecture::inputs).toList());
     }
 
-    /** The dropout seed of each image. */
+    /** The seed of the dropout and noise of each image. */
     public long[] seeds() {
         return conditions.stream().mapToLong(Condition::seed).toArray();
     }

@@ -234,8 +234,7 @@ public final class MaskLibrary {
             }
             int slot = site.inUse[site.order[(int) (use % count)]];
             Dihedral flip = symmetry.sample(ofSite.at("flip").at(use).random());
-            chosen.addAll(
-                    withPatches(slot, flip.element(), 1, ofSite.at("patch").at(use)));
+            chosen.add(withPatch(slot, flip.element(), ofSite.at("patch").at(use)));
         }
         return chosen;
     }
@@ -246,26 +245,23 @@ public final class MaskLibrary {
         return new MaskUse(header(slot).id(), symmetry.sample(random).element());
     }
 
-    /** Returns {@code count} uses of the same mask and flip, whose patches are sampled independently of each other. */
-    public List<MaskUse> withPatches(SiteId site, MaskUse use, int count, Seed patchSeed) {
-        return withPatches(of(site).inUse[indexOf(site, use)], use.flip(), count, patchSeed);
+    /** Returns a use of the same mask and flip with a newly sampled patch. */
+    public MaskUse withPatch(SiteId site, MaskUse use, Seed patchSeed) {
+        return withPatch(of(site).inUse[indexOf(site, use)], use.flip(), patchSeed);
     }
 
-    private List<MaskUse> withPatches(int slot, int flip, int count, Seed patchSeed) {
+    private MaskUse withPatch(int slot, int flip, Seed patchSeed) {
         MaskHeader header = header(slot);
         var use = new MaskUse(header.id(), flip);
         if (header.height() <= run.patchSize()) {
-            return Collections.nCopies(count, use);
+            return use;
         }
         LabelMap labels = packed(slot).unpack();
         Unlabelled unknown = header.hasUnknown()
                 ? new Unlabelled(
                         Map.of(), new PackedLabels(header.height(), header.width(), 2, store.get(slot + 2)).unpack())
                 : Unlabelled.NONE;
-        return IntStream.range(0, count)
-                .mapToObj(i -> use.withRandomPatch(
-                        run, labels, unknown, patchSeed.at(i).random()))
-                .toList();
+        return use.withRandomPatch(run, labels, unknown, patchSeed.random());
     }
 
     /** Returns the selected masks, whole, with their flips and rotations applied. */
@@ -276,10 +272,10 @@ public final class MaskLibrary {
                 .toList();
     }
 
-    /** Returns the labels in the patch of a use. */
+    /** Returns the labels in the patch of a use, without decoding the rest. */
     public LabelMap patch(SiteId site, MaskUse use) {
-        LabelMap whole = labels(site, List.of(use)).get(0);
-        return whole.height() <= run.patchSize() ? whole : use.patch(run).of(whole);
+        PackedLabels whole = packed(of(site).inUse[indexOf(site, use)]);
+        return new Dihedral(use.flip()).of(whole.unpack(use.sourcePatch(run)));
     }
 
     /** Returns the position of a mask among those of its site. */

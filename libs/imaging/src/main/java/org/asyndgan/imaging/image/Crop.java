@@ -1,7 +1,6 @@
 package org.asyndgan.imaging.image;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -38,26 +37,6 @@ public record Crop(int top, int left, int side) {
         requireRoom(height, width, side);
         int top = random.nextInt(height - side + 1);
         return new Crop(top, random.nextInt(width - side + 1), side);
-    }
-
-    /** A crop around a random pixel of class {@code minClass} or higher; uniformly random if there is none. */
-    public static Crop around(LabelMap labels, int minClass, int side, SplittableRandom random) {
-        requireRoom(labels.height(), labels.width(), side);
-        int candidates = Arrays.stream(labels.histogram()).skip(minClass).sum();
-        if (candidates == 0) {
-            return random(labels.height(), labels.width(), side, random);
-        }
-        int position = -1;
-        for (int remaining = 1 + random.nextInt(candidates); remaining > 0; ) {
-            remaining -= labels.at(++position) >= minClass ? 1 : 0;
-        }
-        // Anywhere in the middle half, so that a network does not learn to expect a small structure at the centre.
-        int top = position / labels.width() - side / 4 - random.nextInt(side / 2);
-        int left = position % labels.width() - side / 4 - random.nextInt(side / 2);
-        return new Crop(
-                Math.max(0, Math.min(labels.height() - side, top)),
-                Math.max(0, Math.min(labels.width() - side, left)),
-                side);
     }
 
     /**

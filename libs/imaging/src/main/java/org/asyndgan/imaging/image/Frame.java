@@ -82,39 +82,13 @@ public record Frame(int height, int width, int rows, int columns) {
         return around(inside(padded));
     }
 
-    /** Fills the padding of [C, rows, columns] with reflections of the image at its edges. */
+    /** Fills the padding of a square [C, rows, rows] with reflections of the image at its edges. */
     public FloatTensor mirrored(FloatTensor padded) {
-        if (!hasPadding()) {
-            return padded;
-        }
-        int[] sources = reflections();
-        return FloatTensor.generate(
-                i -> padded.at(i - i % sources.length + sources[i % sources.length]), padded.shape());
+        return hasPadding() ? new MirroredPatch(this, new Crop(0, 0, rows)).of(padded) : padded;
     }
 
     public LabelMap mirrored(LabelMap padded) {
-        if (!hasPadding()) {
-            return padded;
-        }
-        int[] sources = reflections();
-        return LabelMap.generate(rows, columns, padded.classes(), p -> padded.at(sources[p]));
-    }
-
-    /** For each row-major position in the padded image, the position that it reflects. */
-    private int[] reflections() {
-        int[] sources = new int[rows * columns];
-        for (int y = 0; y < rows; y++) {
-            int first = (top() + reflected(y - top(), height)) * columns + left();
-            for (int x = 0; x < columns; x++) {
-                sources[y * columns + x] = first + reflected(x - left(), width);
-            }
-        }
-        return sources;
-    }
-
-    private static int reflected(int index, int length) {
-        int inPeriod = Math.floorMod(index, 2 * length);
-        return Math.min(inPeriod, 2 * length - 1 - inPeriod);
+        return hasPadding() ? new MirroredPatch(this, new Crop(0, 0, rows)).of(padded) : padded;
     }
 
     /** Converts a row-major position in the padded image to that of the nearest pixel that is not padding. */
@@ -128,11 +102,11 @@ public record Frame(int height, int width, int rows, int columns) {
         return row * columns + left() + position % width;
     }
 
-    private int top() {
+    int top() {
         return (rows - height) / 2;
     }
 
-    private int left() {
+    int left() {
         return (columns - width) / 2;
     }
 }

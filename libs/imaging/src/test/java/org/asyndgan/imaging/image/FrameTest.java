@@ -8,15 +8,33 @@ class FrameTest {
 
     @Test
     void mirrorsAnImageIntoItsPaddingAsOftenAsNeeded() {
-        Frame frame = new Frame(1, 2, 2, 9);
+        Frame frame = new Frame(1, 2, 9);
         LabelMap padded = frame.around(LabelMap.of(1, 2, 3, new byte[] {1, 2}));
 
         LabelMap mirrored = frame.mirrored(padded);
 
-        assertThat(padded.toArray()).containsExactly(0, 0, 0, 1, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        assertThat(mirrored.toArray()).containsExactly(2, 2, 1, 1, 2, 2, 1, 1, 2, 2, 2, 1, 1, 2, 2, 1, 1, 2);
+        assertThat(padded.slice(4, 1).toArray()).containsExactly(0, 0, 0, 1, 2, 0, 0, 0, 0);
+        for (int row = 0; row < 9; row++) {
+            assertThat(mirrored.slice(row, 1).toArray()).containsExactly(2, 2, 1, 1, 2, 2, 1, 1, 2);
+        }
         assertThat(frame.mirrored(padded.oneHot())).isEqualTo(mirrored.oneHot());
         assertThat(frame.cleared(mirrored)).isEqualTo(padded);
+    }
+
+    @Test
+    void everyMirroredPatchFollowsFromOneWindowOfItsSize() {
+        Frame frame = new Frame(3, 8, 11);
+        LabelMap padded = frame.around(LabelMap.generate(3, 8, 25, p -> p + 1));
+
+        for (int corner = 0; corner < 7 * 7; corner++) {
+            Crop crop = new Crop(corner / 7, corner % 7, 5);
+            var patch = new MirroredPatch(frame, crop);
+            LabelMap window = patch.source().of(padded);
+            LabelMap expected = crop.of(frame.mirrored(padded));
+
+            assertThat(patch.of(window)).isEqualTo(expected);
+            assertThat(patch.of(window.oneHot())).isEqualTo(expected.oneHot());
+        }
     }
 
     @Test

@@ -54,6 +54,7 @@ class BackendsAgreeTest {
                         Stream.of(DiscriminatorKind.values()).map(kind -> kind.architecture(2, 1, 8, 2)),
                         Stream.<Architecture>of(
                                 new UNet(1, 3, 8, 2),
+                                new UNet(1, 3, 8, 1, 2),
                                 new Perceptron(2, 3, 8, 2, 2, true),
                                 ExampleRefiner.SMALL,
                                 ExampleDiscriminator.SMALL))

@@ -66,6 +66,12 @@ public final class Value {
         return conv(name, Geometry.strided(channels, outputs, kernel, stride, (kernel - 1) / 2), weights);
     }
 
+    /** Like {@link #conv(String, int, int, int)}, with the smaller variance of PyTorch's default weights, 1 / (3 · fan-in). */
+    public Value smallConv(String name, int outputs, int kernel, int stride) {
+        var weights = new Initializer.Normal(0, Math.sqrt(1.0 / (3 * channels * kernel * kernel)));
+        return conv(name, Geometry.strided(channels, outputs, kernel, stride, (kernel - 1) / 2), weights);
+    }
+
     /** Declares and applies an {@link InstanceNorm}. */
     public Value norm(String name, Activation activation, Initializer scales) {
         return apply(new InstanceNorm(parameters(), name, channels, activation, scales));

@@ -117,19 +117,22 @@ class LossGradientTest {
     @Test
     void ofTheRefinersPenalty() {
         GeneratorArchitecture refiner = GeneratorKind.REFINER.architecture(2, 0, 2, 4, 1, 0);
-        DoubleTensor residual = logits(1, 2, 1, 4);
+        DoubleTensor residual = logits(1, 2, 1, 16);
 
         NamedTensors gradient = refiner.penaltyGradient(NamedTensors.of("residual", residual));
 
-        // The image has one row, so its eight values form four blocks of two.
-        compare(
-                residual,
-                gradient.get("residual"),
-                r -> 10
-                        * IntStream.range(0, 4)
-                                .mapToDouble(block -> Math.pow((r.at(2 * block) + r.at(2 * block + 1)) / 2, 2))
-                                .average()
-                                .orElseThrow());
+        // The image has one row, so its 32 values form four blocks of eight.
+        compare(residual, gradient.get("residual"), r -> meanSquareOfBlocks(r, 1) + 3 * meanSquareOfBlocks(r, 8));
+    }
+
+    private static double meanSquareOfBlocks(DoubleTensor values, int length) {
+        return IntStream.range(0, values.size() / length)
+                .mapToDouble(block -> IntStream.range(block * length, (block + 1) * length)
+                        .mapToDouble(values::at)
+                        .sum())
+                .map(sum -> Math.pow(sum / length, 2))
+                .average()
+                .orElseThrow();
     }
 
     @Test

@@ -13,9 +13,8 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -91,8 +90,8 @@ final class FreeImages {
         SharedMasks training = SharedMasks.of(run, data, first.secret());
         long weights = new KeyedRandom(first.secret()).at("weights", 0).nextLong();
         try (Network network = run.discriminatorNetwork().open(weights)) {
-            Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-            train(guesses, new QueriedSite(run, first, all, training, network, adam, WarmUp.STEPS));
+            Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
+            train(guesses, new QueriedSite(run, first, all, training, network, optimizer, WarmUp.STEPS));
         }
         List<Target> targets = guesses.stream().map(guess -> guess.target).toList();
         return Reconstruction.of(

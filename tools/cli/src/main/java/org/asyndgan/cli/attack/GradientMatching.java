@@ -9,8 +9,7 @@ import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -19,7 +18,7 @@ import org.asyndgan.protocol.RunSettings;
  * A hostile centre's attack on the first real image of a new run (gradient inversion, Zhu et al. 2019).
  *
  * <p>The centre derives the initial weights θ₀ from its run file's seed and sends noise. The discriminator takes one
- * Adam step on one real image y, θ₁ = θ₀ − rate · sign g(y). For a guess ŷ, the centre computes the site's expected
+ * optimiser step on one real image y. For a guess ŷ, the centre computes the site's expected
  * answer had ŷ been that image. The actual answer minus this one is the gradient of a loss that is lowest at ŷ = y.
  *
  * <p>This works if θ₀ is public, the first answer follows the first step, and the weights then stay frozen.
@@ -34,6 +33,8 @@ final class GradientMatching {
     private final Target target;
     private final DiscriminatorLoss loss;
     private final float[] initialWeights;
+    private final Optimizer replicaOptimizer;
+    private final AdamState initialMoments;
 
     private GradientMatching(Network replica, RunSettings run, Target target, long[] pixels) {
         this.replica = replica;
@@ -41,6 +42,8 @@ final class GradientMatching {
         this.target = target;
         this.loss = run.discriminatorNetwork().loss(run.loss(), pixels);
         this.initialWeights = replica.parameters().values();
+        this.replicaOptimizer = run.discriminatorNetwork().optimizer(replica.parameters());
+        this.initialMoments = replicaOptimizer.state();
     }
 
     /** Returns the audited run with the changes that help the attack and that the default policy allows. */
@@ -68,10 +71,10 @@ final class GradientMatching {
         long secretSeed = target.seed().at("secret weights").value();
         try (Network attacked = run.discriminatorNetwork().open(isProtected ? secretSeed : publicSeed);
                 Network replica = run.discriminatorNetwork().open(publicSeed)) {
-            Optimizer adam = new Adam(attacked.parameters(), AdamSettings.GAN);
+            Optimizer optimizer = run.discriminatorNetwork().optimizer(attacked.parameters());
             QueriedSite queried = isProtected
-                    ? QueriedSite.of(site, target, run, attacked, adam, WarmUp.STEPS)
-                    : QueriedSite.of(site, target, run, attacked, QueriedSite.frozenAfter(1, adam), 0);
+                    ? QueriedSite.of(site, target, run, attacked, optimizer, WarmUp.STEPS)
+                    : QueriedSite.of(site, target, run, attacked, QueriedSite.frozenAfter(1, optimizer), 0);
             return new GradientMatching(replica, run, target, queried.pixels()).reconstruct(queried);
         }
     }
@@ -92,14 +95,13 @@ final class GradientMatching {
     /** Returns what the site would answer if the guess had been the real image of its first step. */
     private FloatTensor expectedAnswer(FloatTensor guess, float[] ofNoise) {
         DiscriminatorInput input = input(guess);
-        float[] weights = weightGradient(input, /* isReal= */ true);
-        float rate = (float) run.discriminator().learningRate();
-        for (int i = 0; i < weights.length; i++) {
-            float gradient = weights[i] + ofNoise[i];
-            weights[i] =
-                    initialWeights[i] - rate * gradient / (Math.abs(gradient) + (float) AdamSettings.GAN.epsilon());
+        float[] gradient = weightGradient(input, /* isReal= */ true);
+        for (int i = 0; i < gradient.length; i++) {
+            gradient[i] += ofNoise[i];
         }
-        replica.parameters().assign(weights);
+        replica.parameters().assignGradients(gradient);
+        replicaOptimizer.restore(initialMoments);
+        replicaOptimizer.step(run.discriminator().learningRate());
         var adversarial = loss.ofGenerator(replica.forward(input.tensors()), input.masks());
         return input.imageGradient(replica, adversarial.gradient()).reshape(guess.shape());
     }

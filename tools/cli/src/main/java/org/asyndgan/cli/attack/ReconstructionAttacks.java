@@ -19,8 +19,6 @@ import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -144,9 +142,9 @@ public final class ReconstructionAttacks {
         RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
         try (Network network = run.discriminatorNetwork().open(0)) {
             network.parameters().assign(site.trained().parameters().values());
-            Optimizer adam = new Adam(network.parameters(), AdamSettings.GAN);
+            Optimizer own = run.discriminatorNetwork().optimizer(network.parameters());
             // The audit adds no noise, so a discriminator with differential privacy must not see a real image again.
-            Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, adam) : adam;
+            Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, own) : own;
             return attack.apply(target, QueriedSite.of(site, target, run, network, optimizer, 0));
         }
     }

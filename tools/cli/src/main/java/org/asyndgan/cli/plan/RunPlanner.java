@@ -27,7 +27,11 @@ import org.asyndgan.segmentation.algorithm.SampleAugmentation;
 public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** The settings of a preset that are fitted to the data and the overrides. All its others are kept. */
-    private static final Set<String> FITTED = Set.of("steps", "draft.steps", "draft.size");
+    private static final Set<String> FITTED =
+            Set.of("steps", "draft.steps", "draft.size", "batchSize", "segmentation.batchSize");
+
+    /** As in nnU-Net, larger images than this halve the U-Net's batch rather than what it sees of each. */
+    private static final int MAX_SIZE_OF_FULL_BATCH = 256;
 
     /**
      * Beyond this many denoisers, the draft's training grows with their number. Each then gives 50 answers by default,
@@ -72,6 +76,14 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansPrivacy);
         run = withDraftSize(run);
         run = withSteps(run, denoisers(run, data));
+        if (preset.settings().generator().kind() == GeneratorKind.REFINER
+                && (plansPrivacy || denoisers(run, data) == 0)) {
+            // The paper's generator will take the refiner's place, and it computes whole images.
+            run = choose(run, "batchSize", 1);
+        }
+        if (run.image().size() > MAX_SIZE_OF_FULL_BATCH) {
+            run = choose(run, "segmentation.batchSize", (run.segmentation().batchSize() + 1) / 2);
+        }
         // The noise of differential privacy already prevents overfitting.
         boolean augments = !plansPrivacy && DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
         run = choose(run, "discriminator.augmented", augments);
@@ -101,11 +113,12 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         return choose(drafted, "steps", planned + refinerSteps);
     }
 
-    /** How often the discriminators see each real image. */
+    /** How often the discriminators see each pixel of the real images. */
     private static double discriminatorEpochs(RunSettings run, DataProfile data) {
         long steps = run.steps() - (denoisers(run, data) > 0 ? run.draftSteps() : 0);
         double seen = (double) steps * run.batchSize() * answersPerStep(run, data.trainingSites());
-        return seen / data.trainingImages() / run.image().views();
+        double patchesPerImage = Math.pow((double) run.image().size() / run.patchSize(), 2);
+        return seen / patchesPerImage / data.trainingImages() / run.image().views();
     }
 
     private RunSettings choose(RunSettings run, String path, Object value) {

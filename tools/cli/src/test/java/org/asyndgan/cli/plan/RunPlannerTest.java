@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RunPlannerTest {
@@ -143,8 +144,9 @@ class RunPlannerTest {
     }
 
     @Test
-    void augmentsIfTheDiscriminatorsSeeEachImageFortyTimes() {
-        long steps = 800 + 40 * nuclei.trainingImages();
+    void augmentsIfTheDiscriminatorsSeeEachPixelFortyTimes() {
+        int patchesPerSide = plan(Map.of()).image().size() / 64;
+        long steps = 800 + 40L * nuclei.trainingImages() * patchesPerSide * patchesPerSide / 4;
 
         assertThat(augments(Map.of("steps", steps), false)).isTrue();
         assertThat(augments(Map.of("steps", steps - 1), false)).isFalse();
@@ -153,6 +155,25 @@ class RunPlannerTest {
         assertThat(augments(Map.of("steps", steps), true)).isFalse();
         assertThat(plan(Preset.PRIVATE, Map.of("steps", steps)).discriminator().augmented())
                 .isFalse();
+    }
+
+    @Test
+    void sendsFourPatchesUnlessThePapersGeneratorWillComputeWholeImages() {
+        assertThat(plan(Map.of()).batchSize()).isEqualTo(4);
+        assertThat(new RunPlanner(Preset.DEFAULT, Map.of()).plan(nuclei, true).batchSize())
+                .isOne();
+        assertThat(plan(Preset.PAPER, Map.of()).batchSize()).isOne();
+        assertThat(plan(Preset.PAPER_NUCLEI, Map.of()).batchSize()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"96, 0, 96, 4", "104, 1, 112, 4", "256, 2, 256, 4", "512, 3, 512, 2"})
+    void plansAUNetForWholeImages(int size, int outerLevels, int paddedSize, int batchSize) {
+        RunSettings run = plan(Map.of("image.size", size));
+
+        assertThat(run.uNet().outerLevels()).isEqualTo(outerLevels);
+        assertThat(run.uNetFrame().rows()).isEqualTo(paddedSize);
+        assertThat(run.segmentation().batchSize()).isEqualTo(batchSize);
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.asyndgan.lab.bench;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
@@ -17,9 +18,9 @@ import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.protocol.RunSettings;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -66,7 +67,7 @@ public class EngineSteps {
         NamedTensors inputs =
                 NamedTensors.concatRows(Collections.nCopies(size.batch(), architecture.inputs(condition)));
         var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));
-        return trainOn(architecture.open(1), AdamSettings.GAN, inputs, gradient);
+        return trainOn(architecture.open(1), architecture::optimizer, inputs, gradient);
     }
 
     /** One-hot masks with stripes of 5 pixels. */
@@ -85,26 +86,29 @@ public class EngineSteps {
                 .map(architecture::inputs)
                 .toList();
         var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));
-        return trainOn(architecture.open(1), AdamSettings.GAN, NamedTensors.concatRows(rows), gradient);
+        return trainOn(architecture.open(1), architecture::optimizer, NamedTensors.concatRows(rows), gradient);
     }
 
     private static Runnable uNet(Size size) {
-        Network network = new UNet(size.channels(), CLASSES, size.width(), size.depth()).open(1);
+        Network network = new UNet(size.channels(), CLASSES, size.width(), size.depth())
+                .forImageSize(size.side())
+                .open(1);
         var input = NamedTensors.generate(network.inputNames(), name -> randomTensor(1, size, size.channels()));
         var gradient = NamedTensors.generate(network.outputNames(), name -> randomTensor(2, size, CLASSES));
-        return trainOn(network, AdamSettings.SUPERVISED, input, gradient);
+        return trainOn(network, UNet::optimizer, input, gradient);
     }
 
     /** Returns a training step that backpropagates a fixed gradient. */
-    private static Runnable trainOn(Network network, AdamSettings settings, NamedTensors input, NamedTensors gradient) {
-        Adam adam = new Adam(network.parameters(), settings);
+    private static Runnable trainOn(
+            Network network, Function<Parameters, Optimizer> newOptimizer, NamedTensors input, NamedTensors gradient) {
+        Optimizer optimizer = newOptimizer.apply(network.parameters());
         long[] seeds = new long[input.batch()];
         return () -> {
             Arrays.setAll(seeds, i -> seeds[i] + 1);
             network.parameters().zeroGradients();
             network.forward(input, seeds);
             network.accumulateGradients(gradient);
-            adam.step(RATE);
+            optimizer.step(RATE);
         };
     }
 
@@ -113,7 +117,7 @@ public class EngineSteps {
                 kind.architecture(CLASSES, size.channels(), size.width(), size.depth());
         Network network = architecture.open(1);
         DiscriminatorLoss loss = architecture.loss(AdversarialLoss.CROSS_ENTROPY, new long[] {1, 1});
-        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+        Optimizer optimizer = architecture.optimizer(network.parameters());
         FloatTensor masks = masks(size, CLASSES);
         NamedTensors real = architecture.inputs().of(masks, randomTensor(1, size, size.channels()));
         NamedTensors synthetic = architecture.inputs().of(masks, randomTensor(2, size, size.channels()));
@@ -125,7 +129,7 @@ public class EngineSteps {
             network.accumulateGradients(loss.ofDiscriminator(network.forward(synthetic), masks, false)
                     .gradient()
                     .times(0.5));
-            adam.step(RATE);
+            optimizer.step(RATE);
             architecture
                     .inputs()
                     .imageGradient(

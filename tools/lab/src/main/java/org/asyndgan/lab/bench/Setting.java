@@ -14,7 +14,7 @@ public enum Setting {
     C(256, 3, 1, 64, 9, 4),
 
     /** The default sizes, for workers that share a machine and use one thread each. */
-    DEFAULT(64, 1, 1, 16, 4, 3);
+    DEFAULT(64, 1, 4, 16, 4, 3);
 
     private static final int LAYERS = 3;
     private static final int DRAFT_SIDE = 64;
@@ -58,13 +58,7 @@ public enum Setting {
             case DISCRIMINATOR, PATCH_GAN ->
                 new Size(side, channels, this == DEFAULT ? run.discriminator().width() : width, LAYERS, batch);
             case DENOISER, SAMPLER -> new Size(DRAFT_SIDE, channels, DRAFT_WIDTH, 0, DRAFT_BATCH);
-            case UNET ->
-                new Size(
-                        side,
-                        channels,
-                        width,
-                        levels,
-                        this == DEFAULT ? run.segmentation().batchSize() : batch);
+            case UNET -> new Size(side, channels, width, levels, batch);
         };
     }
 

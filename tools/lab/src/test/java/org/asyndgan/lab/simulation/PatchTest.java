@@ -93,8 +93,7 @@ class PatchTest {
         MaskUse use = centre.choose(batch, 1).get(0);
 
         assertThat(centre(site).choose(batch, 1)).containsExactly(use);
-        assertThat(centre.withPatches(site.site(), use, 4, new Seed(1)))
-                .hasSize(4)
+        assertThat(IntStream.range(0, 4).mapToObj(i -> centre.withPatch(site.site(), use, new Seed(i))))
                 .doesNotHaveDuplicates()
                 .allMatch(other -> other.mask().equals(use.mask()) && other.flip() == use.flip());
     }
