@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         name = "asyndgan bench",
         synopsisSubcommandLabel = "COMMAND",
         description = {"Runs the benchmarks and the soak test.", ""},
-        subcommands = {AsyncCommand.class, SoakCommand.class})
+        subcommands = {AsyncCommand.class, PatchCommand.class, SoakCommand.class})
 public final class Bench implements Runnable {
 
     private static final String JMH = "JMH options, such as -p to set a parameter or -lp to list the parameters.";
