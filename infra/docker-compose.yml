@@ -129,7 +129,7 @@ services:
       - generator
       - --sites=cytology,fluorescence-a,fluorescence-b,tissue
       - --steps=${STEPS:-800}
-      - --segmentation-steps=${SEGMENTATION_STEPS:-1000}
+      - --segmentation-steps=${SEGMENTATION_STEPS:-500}
       - --image-channels=R,G,B
       # A small draft and data set, as in the demo.
       - --draft-width=16

@@ -37,10 +37,13 @@ final class AsyncPolicy implements FoldPolicy {
         return false;
     }
 
-    /** Each answer of a denoiser costs the centre a full training step, so the number of steps should count them. */
+    /**
+     * Each answer of a denoiser costs the centre a full training step, and Muon moves the refiner as far for one gradient
+     * as for a sum of several. The number of steps should therefore count the answers.
+     */
     @Override
     public int maxFolds(RunState state) {
-        return state.stage() == RunStage.DRAFTING ? 1 : Integer.MAX_VALUE;
+        return state.stage() == RunStage.PAPER ? Integer.MAX_VALUE : 1;
     }
 
     @Override

@@ -32,7 +32,7 @@ import org.asyndgan.protocol.port.Arrival.Source;
  * Plans the next journal record: which sites take part, how gradients are weighted, and which batches to generate.
  *
  * <p>{@link Membership} decides who takes part, {@link PendingAnswers} which gradients are valid, and the
- * {@link FoldPolicy} when to step. A step normally folds all pending gradients, and the first step always waits for the quorum.
+ * {@link FoldPolicy} when to step and how many of them to fold. The first step always waits for the quorum.
  * A site has few open batches, so an absent site is not flooded and no heartbeat is needed.
  *
  * <p>The planner has no durable state: after a crash, input that is not in the journal is reread. Not thread-safe.
