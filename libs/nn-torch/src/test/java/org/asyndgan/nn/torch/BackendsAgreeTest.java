@@ -1,5 +1,9 @@
 package org.asyndgan.nn.torch;
 
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.asyndgan.nn.network.Parameters;
+import org.asyndgan.nn.network.Muon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -74,7 +78,27 @@ class BackendsAgreeTest {
         compareAlive("after ten steps", gradient, ofNd4j.get(3), ofTorch.get(3), AFTER_TEN_STEPS);
     }
 
-    /** Weights before all steps, gradient of the first with the output and ∂L/∂x, weights after 1 and 10. */
+    /** The denoiser's golden test covers only Muon with Nesterov momentum and without weight decay. */
+@Test
+void takesTheSameAdversarialMuonSteps() {
+compare("after Muon's steps", afterMuonSteps("nd4j"), afterMuonSteps("torch"), AFTER_ONE_STEP);
+}
+
+private static Map<String, FloatTensor> afterMuonSteps(String backend) {
+Engine.use(backend, "cpu");
+try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 8, 2).open(1)) {
+Parameters parameters = network.parameters();
+String convolutions = parameters.layout().stream().filter(tensor -> tensor.shape().size() == 4).map(Parameter::name).collect(Collectors.joining("|"));
+Muon muon = Muon.adversarial(parameters, convolutions, 10);
+for (int step = 0; step < 3; step++) {
+parameters.assignGradients(random(step, parameters.count()).toArray());
+muon.step(0.01);
+}
+return StateDictionary.of(parameters);
+}
+}
+
+/** Weights before all steps, gradient of the first with the output and ∂L/∂x, weights after 1 and 10. */
     private static List<Map<String, FloatTensor>> train(String backend, Architecture kind) {
         Engine.use(backend, "cpu");
         var states = new ArrayList<Map<String, FloatTensor>>();
