@@ -1,14 +1,11 @@
 package org.asyndgan.nn.torch;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.asyndgan.nn.network.Parameters;
-import org.asyndgan.nn.network.Muon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
@@ -26,9 +23,12 @@ import org.asyndgan.nn.network.Architecture;
 import org.asyndgan.nn.network.ExampleDiscriminator;
 import org.asyndgan.nn.network.ExampleRefiner;
 import org.asyndgan.nn.network.ExampleTensors;
+import org.asyndgan.nn.network.Muon;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -79,26 +79,29 @@ class BackendsAgreeTest {
     }
 
     /** The denoiser's golden test covers only Muon with Nesterov momentum and without weight decay. */
-@Test
-void takesTheSameAdversarialMuonSteps() {
-compare("after Muon's steps", afterMuonSteps("nd4j"), afterMuonSteps("torch"), AFTER_ONE_STEP);
-}
+    @Test
+    void takesTheSameAdversarialMuonSteps() {
+        compare("after Muon's steps", afterMuonSteps("nd4j"), afterMuonSteps("torch"), AFTER_ONE_STEP);
+    }
 
-private static Map<String, FloatTensor> afterMuonSteps(String backend) {
-Engine.use(backend, "cpu");
-try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 8, 2).open(1)) {
-Parameters parameters = network.parameters();
-String convolutions = parameters.layout().stream().filter(tensor -> tensor.shape().size() == 4).map(Parameter::name).collect(Collectors.joining("|"));
-Muon muon = Muon.adversarial(parameters, convolutions, 10);
-for (int step = 0; step < 3; step++) {
-parameters.assignGradients(random(step, parameters.count()).toArray());
-muon.step(0.01);
-}
-return StateDictionary.of(parameters);
-}
-}
+    private static Map<String, FloatTensor> afterMuonSteps(String backend) {
+        Engine.use(backend, "cpu");
+        try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 8, 2).open(1)) {
+            Parameters parameters = network.parameters();
+            String convolutions = parameters.layout().stream()
+                    .filter(tensor -> tensor.shape().size() == 4)
+                    .map(Parameter::name)
+                    .collect(Collectors.joining("|"));
+            Muon muon = Muon.adversarial(parameters, convolutions, 10);
+            for (int step = 0; step < 3; step++) {
+                parameters.assignGradients(random(step, parameters.count()).toArray());
+                muon.step(0.01);
+            }
+            return StateDictionary.of(parameters);
+        }
+    }
 
-/** Weights before all steps, gradient of the first with the output and ∂L/∂x, weights after 1 and 10. */
+    /** Weights before all steps, gradient of the first with the output and ∂L/∂x, weights after 1 and 10. */
     private static List<Map<String, FloatTensor>> train(String backend, Architecture kind) {
         Engine.use(backend, "cpu");
         var states = new ArrayList<Map<String, FloatTensor>>();
