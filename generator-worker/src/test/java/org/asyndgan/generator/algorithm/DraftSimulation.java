@@ -419,6 +419,23 @@ class DraftSimulation {
     }
 
     @Test
+    void tenSitesWithManyOpenBatchesTakeTurnsAtALowerLearningRate() {
+        run = run.with(Map.of("steps", 200, "draft.steps", 20, "draft.width", 2, "maxStaleness", 90));
+        start(IntStream.range(0, 10).mapToObj(i -> new Site("site-" + i, 0.5)).toArray(Site[]::new));
+
+        runTo(100);
+
+        int open = sites.stream()
+                .mapToInt(site -> generator.openOf(site.id).size())
+                .sum();
+        assertThat(open).isGreaterThan(20);
+        assertThat(generator.state().learningRate(run)).isCloseTo(run.learningRate() * 6 / open, within(1e-12));
+        assertThat(generator.members().values())
+                .allSatisfy(
+                        member -> assertThat(member.contribution().gradients()).isBetween(6L, 10L));
+    }
+
+    @Test
     void dropsAnAnswerThatIsNoImage() {
         dark.error = batch -> batch.id().sequence() == 1 ? 5 : 0;
         start(bright, dark);

@@ -56,7 +56,7 @@ public record RunSettings(
                         "Seconds to wait for a late site before going on without it. With 0, sync mode waits for ever, and async mode at least 30 seconds")
                 double deadline,
         @Help(
-                        "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links. 0 chooses it from the number of sites")
+                        "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links but lowers the refiner's learning rate. 0 chooses it from the number of sites")
                 int maxStaleness,
         ImageSettings image,
         DraftSettings draft,
@@ -69,6 +69,9 @@ public record RunSettings(
 
     /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
     public static final int STALENESS_PER_OPEN_BATCH = 3;
+
+    /** The number of open batches up to which an async run's refiner is stable at its full learning rate. */
+    public static final int STABLE_OPEN_BATCHES = 6;
 
     /** The limit of every step count. */
     public static final int MAX_STEPS = 1_000_000_000;

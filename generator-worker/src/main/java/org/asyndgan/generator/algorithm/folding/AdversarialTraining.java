@@ -48,8 +48,11 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  */
 final class AdversarialTraining {
 
-    /** The limit of {@link #distance}, for images in [−1, 1]. docs/experiments.md has the values of good and bad runs. */
-    private static final double MAX_DISTANCE = 0.6;
+    /** The limit of {@link #distance}, for images in [−1, 1]. Sound runs reached 0.7 early on, and recovered. */
+    private static final double MAX_DISTANCE = 1;
+
+    /** The limit at the last step. Sound runs ended at up to 0.31. */
+    private static final double MAX_FINAL_DISTANCE = 0.6;
 
     private static final int DISTANCE_BATCHES = 50;
     private static final String DISTANCE = "distance-from-drafts";
@@ -131,11 +134,12 @@ final class AdversarialTraining {
 
     /** A step that fails here is neither journalled nor saved, so its weights cannot reach a data set or an export. */
     private void requireNearDrafts(long step) {
-        if (!(distance <= MAX_DISTANCE)) {
+        double limit = step < run.steps() ? MAX_DISTANCE : MAX_FINAL_DISTANCE;
+        if (!(distance <= limit)) {
             throw new CodedException(
                     ErrorCode.GENERATOR_DIVERGED,
                     "The refiner has diverged at step " + step + ": it changes the pixels of its drafts by more than "
-                            + Math.round(100 * MAX_DISTANCE / 2)
+                            + Math.round(100 * limit / 2)
                             + " % of their range, so its images no longer show them."
                             + " Start a new run with a lower learningRate or maxStaleness in the run file.");
         }

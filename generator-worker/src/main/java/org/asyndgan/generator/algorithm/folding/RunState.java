@@ -107,9 +107,17 @@ public record RunState(
         return Math.max(0, version.step() - draftSteps);
     }
 
-    /** The learning rate of the next such step. */
+    /**
+     * The learning rate of the next such step. An async gradient is about as many steps late as batches are open, so with
+     * many of them the refiner's rate falls in proportion (Zhang et al. 2016). It is the same for fast and slow sites.
+     */
     public double learningRate(RunSettings run) {
-        return run.rate().at(adversarialSteps(), run.steps() - draftSteps);
+        double rate = run.rate().at(adversarialSteps(), run.steps() - draftSteps);
+        if (stage != RunStage.REFINING || run.mode() == FoldMode.SYNC) {
+            return rate;
+        }
+        double open = foldable(run.allowedStaleness(members.size())).size();
+        return rate * Math.min(1, RunSettings.STABLE_OPEN_BATCHES / open);
     }
 
     /** Whether a site has a part in the current stage. That of the draft has none for a member without a denoiser. */

@@ -76,8 +76,9 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansPrivacy);
         run = withDraftSize(run);
         run = withSteps(run, denoisers(run, data));
-        if (preset.settings().generator().kind() == GeneratorKind.REFINER
-                && (plansPrivacy || denoisers(run, data) == 0)) {
+        if (!plansPrivacy && denoisers(run, data) > 0) {
+            run = withFreshGradients(run, data.trainingSites());
+        } else if (preset.settings().generator().kind() == GeneratorKind.REFINER) {
             // The paper's generator will take the refiner's place, and it computes whole images.
             run = choose(run, "batchSize", 1);
         }
@@ -89,6 +90,12 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         run = choose(run, "discriminator.augmented", augments);
         run.requireNetworksFit();
         return run;
+    }
+
+    /** Keeps only as many batches open as suit the refiner, but one for each site. */
+    private RunSettings withFreshGradients(RunSettings run, int sites) {
+        int staleness = RunSettings.STALENESS_PER_OPEN_BATCH * Math.max(sites, RunSettings.STABLE_OPEN_BATCHES);
+        return staleness < run.allowedStaleness(sites) ? choose(run, "maxStaleness", staleness) : run;
     }
 
     private RunSettings withDraftSize(RunSettings run) {

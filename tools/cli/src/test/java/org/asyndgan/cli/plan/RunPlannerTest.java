@@ -177,6 +177,13 @@ class RunPlannerTest {
     }
 
     @Test
+    void keepsSixBatchesOpenForTheRefiner() {
+        assertThat(plan(Map.of()).allowedStaleness(4)).isEqualTo(3 * 6);
+        assertThat(plan(Map.of("maxStaleness", 60)).allowedStaleness(4)).isEqualTo(60);
+        assertThat(plan(Preset.PAPER, Map.of()).maxStaleness()).isZero();
+    }
+
+    @Test
     void saysBeforehandIfNoSiteCanHaveADenoiser() {
         assertThat(RunPlanner.describeStages(plan(Map.of()), 0)).startsWith("No site can have a denoiser");
     }
