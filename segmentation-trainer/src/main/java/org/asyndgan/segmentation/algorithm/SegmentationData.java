@@ -92,7 +92,7 @@ public record SegmentationData(
                     ErrorCode.LABELS_UNUSABLE,
                     "The labels of the test images of " + String.join(", ", examples.keySet())
                             + " contain only background and cannot be scored. At least one must contain foreground."
-                            + " Change the split or, in a cross-validation, use fewer --folds.");
+                            + " Change the split.");
         }
         return new SegmentationData(training, validation, examples);
     }

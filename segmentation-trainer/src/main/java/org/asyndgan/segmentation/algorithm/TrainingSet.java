@@ -18,8 +18,6 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     public static final TrainingSet REAL_ALL = new TrainingSet(Kind.REAL_ALL, List.of());
     public static final TrainingSet FEDAVG = new TrainingSet(Kind.FEDAVG, List.of());
     public static final TrainingSet DRAFT = new TrainingSet(Kind.DRAFT, List.of());
-    public static final TrainingSet REAL_MASKS = new TrainingSet(Kind.REAL_MASKS, List.of());
-    public static final TrainingSet POOLED_GAN = new TrainingSet(Kind.POOLED_GAN, List.of());
     public static final TrainingSet ASYNDGAN = new TrainingSet(Kind.ASYNDGAN, List.of());
 
     public TrainingSet {
@@ -99,18 +97,9 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     /** Returns the purely synthetic set whose samples this one uses, if any. */
     public Optional<TrainingSet> synthetic() {
         return switch (kind) {
-            case REAL_ALL, OWN, FEDAVG, CONTROL -> Optional.empty();
-            case DRAFT, REAL_MASKS, POOLED_GAN, ASYNDGAN -> Optional.of(this);
+            case REAL_ALL, OWN, FEDAVG -> Optional.empty();
+            case DRAFT, ASYNDGAN -> Optional.of(this);
             case BOTH -> Optional.of(ASYNDGAN);
-        };
-    }
-
-    /** Returns the set whose finished U-Net this one starts from, if any. */
-    public Optional<TrainingSet> pretraining() {
-        return switch (kind) {
-            case BOTH -> Optional.of(ASYNDGAN);
-            case CONTROL -> Optional.of(REAL_ALL);
-            default -> Optional.empty();
         };
     }
 
@@ -124,16 +113,11 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         FEDAVG("fedavg", "federated training"),
         /** The generator's drafts, without the refiner. */
         DRAFT("draft", "drafts"),
-        /** The images that AsynDGAN's generator makes for the patients' own masks, instead of new ones. */
-        REAL_MASKS("with-real-masks", "synthetic images for real masks"),
-        /** The images of one GAN that was trained on the pooled real images. */
-        POOLED_GAN("syn-all", "pooled generator"),
+
         /** AsynDGAN's synthetic images only. */
         ASYNDGAN("asyndgan", "synthetic images"),
         /** A site's own images, after pre-training on AsynDGAN's. */
-        BOTH("asyndgan+real-", "both"),
-        /** A site's own images, after pre-training on all real ones: what a perfect synthetic data set would give. */
-        CONTROL("real-all+real-", "control");
+        BOTH("asyndgan+real-", "both");
 
         private final String prefix;
         private final String label;
@@ -150,7 +134,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
         /** Whether each site has its own U-Net of this kind. */
         public boolean isPerSite() {
-            return this == OWN || this == BOTH || this == CONTROL;
+            return this == OWN || this == BOTH;
         }
     }
 }

@@ -59,17 +59,6 @@ public record UNetScore(
         return new UNetScore(trainedOn, samples, PatientScore.mean(all), sites, patients);
     }
 
-    /** Pools the folds of a cross-validation, so that every patient counts once. The sample count is their mean. */
-    public static UNetScore ofFolds(List<UNetScore> folds) {
-        Map<String, List<PatientScore>> patients = new TreeMap<>();
-        for (UNetScore fold : folds) {
-            fold.patients.forEach((site, tested) ->
-                    patients.computeIfAbsent(site, key -> new ArrayList<>()).addAll(tested));
-        }
-        int samples = folds.stream().mapToInt(UNetScore::samples).sum() / folds.size();
-        return of(folds.get(0).trainedOn, samples, patients);
-    }
-
     /** Whether these scores meet the {@link PatientMinimum}. It is all or none, since a missing one follows from their mean. */
     public static boolean arePublishable(Collection<SegmentationScore> scores) {
         return scores.stream().allMatch(one -> isEnough(one.patients()) && isEnough(withForeground(one)));

@@ -1,19 +1,16 @@
 package org.asyndgan.segmentation.evaluation;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.DoubleSupplier;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -22,7 +19,6 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
@@ -30,42 +26,38 @@ import org.asyndgan.segmentation.algorithm.TestSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.algorithm.dice.PatientScore;
-import org.asyndgan.segmentation.evaluation.LineChart.Curve;
 
 /**
- * Trains and evaluates the U-Nets of one seed and fold.
+ * Trains and evaluates the U-Nets of one seed.
  *
  * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in a folder;
  * interrupted training restarts from the beginning. Different baselines may be scored concurrently.
  */
 public final class Comparison {
 
-    private static final int PICTURES = 6;
-
     private final ExperimentSettings settings;
     private final RunSettings run;
-    private final Function<TrainingSet, ResultFolder> folders;
+    private final ResultFolder folder;
     private final SegmentationData real;
     private final TestSet test;
 
-    /** The results of pre-training, which the sites share if they select their weights on the same samples. */
-    private final Map<Training, float[]> finishedWeights = new ConcurrentHashMap<>();
+    /** The results of pre-training, by the sites whose validation samples have selected them. */
+    private final Map<List<String>, float[]> finishedWeights = new ConcurrentHashMap<>();
 
     /**
      * Checks that these training sets fit in memory, then loads the real samples.
      *
-     * @param folders gives the folder that caches the result of a set
+     * @param folder caches the scores
      */
-    public Comparison(
-            ExperimentSettings settings, Function<TrainingSet, ResultFolder> folders, List<TrainingSet> sets) {
-        this(settings, folders, load(settings, sets));
+    public Comparison(ExperimentSettings settings, ResultFolder folder, List<TrainingSet> sets) {
+        this(settings, folder, load(settings, sets));
     }
 
     /** Compares on real samples that the caller has loaded for the settings' sites. */
-    public Comparison(ExperimentSettings settings, Function<TrainingSet, ResultFolder> folders, SegmentationData real) {
+    public Comparison(ExperimentSettings settings, ResultFolder folder, SegmentationData real) {
         this.settings = settings;
         this.run = settings.run();
-        this.folders = folders;
+        this.folder = folder;
         this.real = real;
         this.test = new TestSet(run, settings.data().sites());
     }
@@ -81,8 +73,8 @@ public final class Comparison {
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
-        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), Optional.empty());
-        return new Comparison(settings, set -> new ResultFolder(results), TrainingSet.baselines(settings.sites()));
+        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), /* isRegrouped= */ false);
+        return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 
     /**
@@ -94,41 +86,38 @@ public final class Comparison {
      *     reused; an exception thrown by it aborts training
      */
     public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        return folders.apply(set)
-                .computeIfAbsent(
-                        UNetResult.file(set, run.seed()), UNetResult.class, () -> trainUNet(set, synthetic, steps))
-                .score();
+        return cached(set, () -> trainUNet(set, synthetic, steps));
     }
 
-    private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        Optional<TrainingSet> first = set.pretraining();
-        Optional<float[]> weights = first.map(source -> finishedWeights.computeIfAbsent(
-                new Training(source, validationSites(set)),
-                key -> pretrain(source, synthetic, validation(set), steps)));
+    /** Returns the score of a set from the folder, or else computes and stores it. */
+    public UNetScore cached(TrainingSet set, Supplier<UNetScore> training) {
+        return folder.computeIfAbsent(
+                "unets/" + set.name() + "-seed" + run.seed() + ".json", UNetScore.class, training);
+    }
+
+    private UNetScore trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        Optional<float[]> weights = set.kind() == TrainingSet.Kind.BOTH
+                ? Optional.of(
+                        finishedWeights.computeIfAbsent(validationSites(set), sites -> pretrain(set, synthetic, steps)))
+                : Optional.empty();
         try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
             if (weights.isPresent()) {
-                uNet.fineTune(weights.get(), samples(first.orElseThrow(), synthetic), samples(set, synthetic));
+                uNet.fineTune(weights.get(), synthetic, samples(set, synthetic));
             } else {
                 uNet.learnFrom(samples(set, synthetic));
             }
-            Curve losses = train(set, uNet::step, steps);
-            if (set.equals(TrainingSet.ASYNDGAN) || set.equals(TrainingSet.REAL_ALL)) {
-                finishedWeights.put(
-                        new Training(set, validationSites(set)),
-                        uNet.parameters().values());
+            train(uNet, steps);
+            if (set.equals(TrainingSet.ASYNDGAN)) {
+                finishedWeights.put(validationSites(set), uNet.parameters().values());
             }
-            return evaluate(set, uNet, losses, Map.of());
+            return evaluate(set, uNet);
         }
     }
 
-    private float[] pretrain(
-            TrainingSet source, List<TrainingSample> synthetic, List<TrainingSample> validation, LongConsumer steps) {
-        try (SegmentationTraining uNet = new SegmentationTraining(run, validation)) {
-            uNet.learnFrom(samples(source, synthetic));
-            while (!uNet.isFinished()) {
-                uNet.step();
-                steps.accept(uNet.steps());
-            }
+    private float[] pretrain(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
+            uNet.learnFrom(synthetic);
+            train(uNet, steps);
             return uNet.parameters().values();
         }
     }
@@ -153,23 +142,16 @@ public final class Comparison {
                 .toList();
     }
 
-    /** Takes all steps of a U-Net, and returns their losses. */
-    public Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
-        List<Double> losses = new ArrayList<>();
-        while (losses.size() < run.segmentation().steps()) {
-            losses.add(step.getAsDouble());
-            steps.accept(losses.size());
+    private static void train(SegmentationTraining uNet, LongConsumer steps) {
+        while (!uNet.isFinished()) {
+            uNet.step();
+            steps.accept(uNet.steps());
         }
-        return Curve.bySteps(set.name(), losses);
     }
 
     /** Scores a trained U-Net on the test cases. */
-    public UNetResult evaluate(
-            TrainingSet set, SegmentationTraining uNet, Curve losses, Map<String, ExchangedBytes> exchanged) {
-        return new UNetResult(ofTarget(uNet.score(set, test)), losses, segmentations(uNet), exchanged);
-    }
-
-    private UNetScore ofTarget(UNetScore all) {
+    public UNetScore evaluate(TrainingSet set, SegmentationTraining uNet) {
+        UNetScore all = uNet.score(set, test);
         List<String> target =
                 settings.targetClasses().stream().map(run.classTable()::name).toList();
         if (target.size() == run.image().labels().size() - 1) {
@@ -179,26 +161,6 @@ public final class Comparison {
         patients.replaceAll(
                 (site, tested) -> tested.stream().map(one -> one.only(target)).toList());
         return UNetScore.of(all.trainedOn(), all.samples(), patients);
-    }
-
-    /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
-    private List<String> segmentations(SegmentationTraining uNet) {
-        Set<Integer> target = settings.targetClasses();
-        List<TrainingSample> showing = LazyList.filter(
-                LazyList.concat(real.examples().values()),
-                sample -> 100
-                                * target.stream()
-                                        .mapToInt(k -> sample.labels().histogram()[k])
-                                        .sum()
-                        > sample.labels().size());
-        return EvenlySpaced.of(showing, PICTURES).stream()
-                .map(sample -> Picture.of(
-                        sample.image(),
-                        run.isRgb(),
-                        sample.labels(),
-                        uNet.predict(List.of(sample.image())).get(0),
-                        target))
-                .toList();
     }
 
     public SegmentationData real() {
@@ -234,16 +196,5 @@ public final class Comparison {
             gan.plusImages(bytes).require();
         }
         SegmentationTraining.memory(run).plusImages(bytes).require();
-    }
-
-    private record Training(TrainingSet set, List<String> validationSites) {}
-
-    /** The result of one U-Net, with {@linkplain Picture pictures} of some segmented test images. */
-    public record UNetResult(
-            UNetScore score, Curve losses, List<String> segmentations, Map<String, ExchangedBytes> exchanged) {
-
-        public static String file(TrainingSet set, long seed) {
-            return "unets/" + set.name() + "-seed" + seed + ".json";
-        }
     }
 }

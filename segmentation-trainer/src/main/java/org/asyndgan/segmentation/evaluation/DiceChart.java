@@ -37,7 +37,6 @@ final class DiceChart {
     static String figure(List<UNetScore> scores) {
         List<Row> rows = scores.stream()
                 .map(UNetScore::trainedOn)
-                .distinct()
                 .sorted(Comparator.comparing(TrainingSet::owner).thenComparing(TrainingSet::kind, ORDER))
                 .map(set -> new Row(set, Utility.diceOf(set, scores)))
                 .filter(row -> row.dice.exists())

@@ -2,7 +2,6 @@ package org.asyndgan.segmentation.evaluation;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,7 +12,6 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -24,7 +22,6 @@ import org.asyndgan.protocol.RunSettings;
  * @param summary the statistics of that data set
  * @param sites the sites to train on; empty for all that have training cases
  * @param target label values to score; empty for all except the background
- * @param epsilon the sites' differential privacy budget, if any
  * @param isRegrouped whether the patients were divided into artificial sites, which may be too small for a denoiser
  */
 public record ExperimentSettings(
@@ -33,7 +30,6 @@ public record ExperimentSettings(
         DatasetSummary summary,
         List<String> sites,
         List<Integer> target,
-        Optional<Double> epsilon,
         boolean isRegrouped) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
@@ -73,21 +69,6 @@ public record ExperimentSettings(
         }
     }
 
-    /** Creates the settings for the data's own sites. */
-    public ExperimentSettings(
-            RunSettings run,
-            DatasetFolder data,
-            DatasetSummary summary,
-            List<String> sites,
-            List<Integer> target,
-            Optional<Double> epsilon) {
-        this(run, data, summary, sites, target, epsilon, /* isRegrouped= */ false);
-    }
-
-    public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, summary, sites, target, epsilon, isRegrouped);
-    }
-
     /** The number of training samples at the selected sites, counting each view of an image. */
     public long realSamples() {
         long images = summary.sites().stream()
@@ -95,11 +76,6 @@ public record ExperimentSettings(
                 .mapToLong(DatasetSummary.Site::trainImages)
                 .sum();
         return images * run.image().views();
-    }
-
-    /** The number of images per generator step. An async step folds the gradient of one site. */
-    public int imagesPerStep() {
-        return run.batchSize() * (run.mode() == FoldMode.SYNC ? sites.size() : 1);
     }
 
     public List<SiteFolder> siteFolders() {
@@ -112,18 +88,9 @@ public record ExperimentSettings(
 
     /** Returns the settings as text, keyed by name. Includes the engine and a hash of the data, but not the seed. */
     public Map<String, String> describe() {
-        Map<String, String> all = describeBaselines();
-        run.values().forEach((path, value) -> all.put(path, value.toString()));
-        all.keySet().removeAll(Set.of("name", "seed"));
-        epsilon.ifPresent(value -> all.put("privacy-epsilon", value.toString()));
-        return all;
-    }
-
-    /** Returns the part of {@link #describe} that U-Nets on real images depend on. */
-    public Map<String, String> describeBaselines() {
         Map<String, String> all = new TreeMap<>();
         run.values().forEach((path, value) -> all.put(path, value.toString()));
-        all.keySet().removeIf(path -> !path.startsWith("image.") && !path.startsWith("segmentation."));
+        all.keySet().removeAll(Set.of("name", "seed"));
         all.put("u-net-patch", Integer.toString(run.uNetFrame().rows()));
         all.put("u-net-method", Integer.toString(U_NET_METHOD));
         for (DatasetSummary.Site site : summary.sites()) {

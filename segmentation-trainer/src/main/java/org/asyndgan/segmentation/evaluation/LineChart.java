@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.knowm.xchart.VectorGraphicsEncoder;
 import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
@@ -92,14 +91,6 @@ public final class LineChart {
      * @param x one value per element of {@code y}
      */
     public record Curve(String name, List<Double> x, List<Double> y) {
-
-        /** Returns a smoothed curve from one value per step, starting at step 1. */
-        public static Curve bySteps(String name, List<Double> values) {
-            List<Double> steps = IntStream.rangeClosed(1, values.size())
-                    .mapToObj(Double::valueOf)
-                    .toList();
-            return new Curve(name, steps, values).smoothed();
-        }
 
         /** Downsamples to at most 120 points, each the mean of an equal part of the curve. */
         public Curve smoothed() {

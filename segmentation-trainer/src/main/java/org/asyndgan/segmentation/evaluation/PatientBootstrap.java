@@ -16,7 +16,7 @@ import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
  * <p>A resample gives every patient a random positive weight, so a rare class occurs in all resamples.
  *
  * <p>The resamples depend only on the number of patients, so differences and ratios on the same patients are paired.
- * A patient is resampled with all classes and seeds: more seeds do not count as more patients.
+ * A patient is resampled with all classes.
  */
 final class PatientBootstrap {
 
@@ -38,29 +38,21 @@ final class PatientBootstrap {
         this.range = range;
     }
 
-    /**
-     * Bootstraps {@link SegmentationScore#dice}, the mean over classes, averaged over seeds.
-     *
-     * @param seeds the same patients in the same order for each seed; the statistic is NaN without seeds or patients
-     */
-    static PatientBootstrap ofDice(List<List<PatientScore>> seeds) {
-        int patients = seeds.isEmpty() ? 0 : seeds.get(0).size();
-        if (patients == 0) {
+    /** Bootstraps {@link SegmentationScore#dice}, the mean over classes. It is NaN without patients. */
+    static PatientBootstrap ofDice(List<PatientScore> patients) {
+        if (patients.isEmpty()) {
             return new PatientBootstrap(Double.NaN, new double[0], 0, Range.DICE);
         }
         List<ClassDice> classes = new ArrayList<>();
-        for (List<PatientScore> seed : seeds) {
-            for (int k = 0; k < seed.get(0).classes(); k++) {
-                classes.add(new ClassDice(seed, k));
-            }
+        for (int k = 0; k < patients.get(0).classes(); k++) {
+            classes.add(new ClassDice(patients, k));
         }
         classes.removeIf(one -> one.annotated == 0);
         int rarest = classes.stream().mapToInt(one -> one.annotated).min().orElse(0);
-        long annotated =
-                seeds.get(0).stream().filter(PatientScore::hasGroundTruth).count();
+        long annotated = patients.stream().filter(PatientScore::hasGroundTruth).count();
         // One patient says nothing about the variance of a class.
         double[] resampled = new double[annotated < MIN_PATIENTS || rarest < 2 ? 0 : RESAMPLES];
-        double[] weights = new double[patients];
+        double[] weights = new double[patients.size()];
         SplittableRandom random = SEED.random();
         for (int i = 0; i < resampled.length; i++) {
             Arrays.setAll(weights, p -> -StrictMath.log(1 - random.nextDouble()));
@@ -115,7 +107,7 @@ final class PatientBootstrap {
         static final Range RATIO = new Range(0, Double.POSITIVE_INFINITY);
     }
 
-    /** The Dice of one class and seed, by patient. */
+    /** The Dice of one class, by patient. */
     private static final class ClassDice {
 
         private final double[] dice;

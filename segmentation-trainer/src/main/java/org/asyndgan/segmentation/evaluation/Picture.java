@@ -2,8 +2,6 @@ package org.asyndgan.segmentation.evaluation;
 
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -20,31 +18,15 @@ public final class Picture {
     private Picture() {}
 
     public static String of(FloatTensor image, boolean isRgb, String altText) {
-        return elements(image, isRgb, tile -> Drawing.image(tile, isRgb), altText);
+        int tiles = Drawing.tiles(image.dim(0), isRgb);
+        return IntStream.range(0, tiles)
+                .mapToObj(tile -> tiles == 1 ? image : image.rows(tile, tile + 1))
+                .map(tile -> element(Drawing.image(tile, isRgb), altText))
+                .collect(Collectors.joining());
     }
 
     public static String of(LabelMap labels, RunSettings run) {
         return element(Drawing.mask(labels, run), "mask");
-    }
-
-    static String of(FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
-        return elements(
-                image, isRgb, tile -> Drawing.segmentation(tile, isRgb, truth, prediction, target), "segmentation");
-    }
-
-    public static List<String> masksOf(List<TrainingSample> samples, RunSettings run) {
-        return samples.stream().map(sample -> of(sample.labels(), run)).toList();
-    }
-
-    public static List<String> imagesOf(List<TrainingSample> samples, boolean isRgb, String altText) {
-        return samples.stream()
-                .map(sample -> of(sample.image(), isRgb, altText))
-                .toList();
-    }
-
-    /** Embeds a PNG file at the page's width. */
-    public static String ofSheet(byte[] png, String altText) {
-        return element(png, altText);
     }
 
     /** Shows each real sample beside its synthetic one, each above its mask, below a legend. Requires at least one pair. */
@@ -71,14 +53,6 @@ public final class Picture {
                 + (Drawing.tiles(run.channels(), run.isRgb()) == 1
                         ? ""
                         : Html.note("Channels, from top to bottom: " + channels + "."));
-    }
-
-    private static String elements(
-            FloatTensor image, boolean isRgb, Function<FloatTensor, byte[]> png, String altText) {
-        int tiles = Drawing.tiles(image.dim(0), isRgb);
-        return IntStream.range(0, tiles)
-                .mapToObj(tile -> element(png.apply(tiles == 1 ? image : image.rows(tile, tile + 1)), altText))
-                .collect(Collectors.joining());
     }
 
     private static String element(byte[] png, String altText) {

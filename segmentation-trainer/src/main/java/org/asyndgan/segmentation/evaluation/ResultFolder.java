@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
@@ -33,25 +32,17 @@ public record ResultFolder(Path path) {
      * @throws CodedException ADG-623 if they differ
      */
     public void requireSettings(Map<String, String> now) {
-        requireSettings(now, name -> true, "--out");
-    }
 
-    /** Like {@link #requireSettings(Map)}, for a folder of baselines, which may have more settings than these. */
-    public void requireBaselineSettings(Map<String, String> now) {
-        requireSettings(now, name -> now.containsKey(name) || name.startsWith("site "), "--baselines");
-    }
-
-    private void requireSettings(Map<String, String> now, Predicate<String> isCompared, String flag) {
         Map<String, Object> before = new TreeMap<>();
         Map<?, ?> saved = computeIfAbsent(SETTINGS, Map.class, () -> now);
         saved.forEach((name, value) -> before.put(name.toString(), value));
-        before.keySet().removeIf(isCompared.negate());
+
         String differences = String.join(", ", TrainingIdentity.differences(before, Map.copyOf(now)));
         if (!differences.isEmpty()) {
             throw new CodedException(
                     ErrorCode.OTHER_RESULTS,
                     "Folder " + path + " contains results with different settings: " + differences
-                            + ". They would not be comparable; use the same options or another " + flag + ".");
+                            + ". They would not be comparable; use the same options or another --out.");
         }
     }
 

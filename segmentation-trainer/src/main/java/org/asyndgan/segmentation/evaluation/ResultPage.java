@@ -10,7 +10,7 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
  * A report that reads from the top: alarms, verdict, pictures, one chart, and then folded details.
  *
  * @param alarms what the reader must know before using the data set, as plain text
- * @param scores at least one; scores of the same training set come from different seeds
+ * @param scores at least one, each of another training set
  * @param pictures real and synthetic images, as HTML
  * @param details {@linkplain Html#details folded sections}, which follow those about the scores
  */
@@ -68,11 +68,8 @@ public record ResultPage(
             case FEDAVG ->
                 "The sites train one U-Net on their real images by averaging its weights (FedAvg). They divide the steps among them.";
             case DRAFT -> "The synthetic images before the refiner, the generator’s second stage, adds detail.";
-            case REAL_MASKS -> "The images of the same generator for the patients’ own masks, instead of new ones.";
-            case POOLED_GAN -> "The images of a generator that was trained on all real images in one place.";
             case OWN -> "The real images of that site alone.";
             case BOTH -> "First the synthetic data set (pre-training), and then the real images of that site.";
-            case CONTROL -> "First all real images, and then those of that site: what a perfect data set would give.";
         };
     }
 }

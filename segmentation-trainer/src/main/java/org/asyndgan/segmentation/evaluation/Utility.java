@@ -35,20 +35,17 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
 
     private static final String BOTH_LEGEND =
             " “Both” is pre-trained on the synthetic images, and then trained like “own images”; it keeps seeing synthetic ones if the site lacks a class.";
-    private static final String CONTROL_LEGEND =
-            " “Control” is pre-trained on all real images instead, and shows what a perfect data set would give.";
     private static final String FEDAVG_LEGEND =
             " fedavg divides the steps among the sites, so it sees as many samples as real-all.";
 
-    /** Compares U-Nets that were scored on the same patients. Scores of the same training set come from different seeds. */
+    /** Compares U-Nets that were scored on the same patients. */
     public static Utility of(List<UNetScore> scores) {
         TestPatients all = new TestPatients(scores, site -> true);
         PatientBootstrap real = all.dice(TrainingSet.REAL_ALL);
         PatientBootstrap synthetic = all.dice(TrainingSet.ASYNDGAN);
         List<Overall> overall = new ArrayList<>();
         Map<String, List<String>> owners = new TreeMap<>();
-        for (TrainingSet set :
-                scores.stream().map(UNetScore::trainedOn).distinct().toList()) {
+        for (TrainingSet set : scores.stream().map(UNetScore::trainedOn).toList()) {
             if (set.kind().isPerSite()) {
                 owners.put(set.owner(), set.ownSites());
             } else {
@@ -132,9 +129,6 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             rows.add(site.row(Kind.OWN.label(), Choice::own, choice -> "-"));
             rows.add(site.row(Kind.ASYNDGAN.label(), Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
             rows.add(site.row(Kind.BOTH.label(), Choice::both, choice -> choice.bothMinusOwn.text(3)));
-            if (site.hasControl()) {
-                rows.add(site.row(Kind.CONTROL.label(), Choice::control, choice -> choice.controlMinusOwn.text(3)));
-            }
         }
         return new TextTable(
                 List.of(
@@ -161,9 +155,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     private String legend() {
-        return LEGEND
-                + (sites.isEmpty() ? "" : BOTH_LEGEND)
-                + (sites.stream().anyMatch(Site::hasControl) ? CONTROL_LEGEND : "");
+        return LEGEND + (sites.isEmpty() ? "" : BOTH_LEGEND);
     }
 
     /** Returns one line per estimate. */
@@ -212,10 +204,6 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     /** A site's U-Nets on its own test patients, and on those of all other sites together. */
     public record Site(String name, Choice ownPatients, Choice otherPatients) {
 
-        private boolean hasControl() {
-            return ownPatients.control.exists() || otherPatients.control.exists();
-        }
-
         private List<String> row(String trainedOn, Function<Choice, Estimate> dice, Function<Choice, String> gain) {
             return List.of(
                     name + " (" + ownPatients.patients + ")",
@@ -227,16 +215,14 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         }
     }
 
-    /** The Dice on some patients if a site trains on its own images, on the synthetic ones, on both, or as the control. */
+    /** The Dice on some patients if a site trains on its own images, on the synthetic ones, or on both. */
     public record Choice(
             int patients,
             Estimate own,
             Estimate synthetic,
             Estimate both,
             Estimate syntheticMinusOwn,
-            Estimate bothMinusOwn,
-            Estimate control,
-            Estimate controlMinusOwn) {
+            Estimate bothMinusOwn) {
 
         private Map<String, Estimate> byName() {
             return new TreeMap<>(Map.of(
@@ -249,11 +235,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     "synthetic - own",
                     syntheticMinusOwn,
                     "both - own",
-                    bothMinusOwn,
-                    "control",
-                    control,
-                    "control - own",
-                    controlMinusOwn));
+                    bothMinusOwn));
         }
     }
 
@@ -263,16 +245,14 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             PatientBootstrap own = dice(new TrainingSet(Kind.OWN, ownSites));
             PatientBootstrap synthetic = dice(TrainingSet.ASYNDGAN);
             PatientBootstrap both = dice(new TrainingSet(Kind.BOTH, ownSites));
-            PatientBootstrap control = dice(new TrainingSet(Kind.CONTROL, ownSites));
+
             return new Choice(
                     count(),
                     own.estimate(),
                     synthetic.estimate(),
                     both.estimate(),
                     synthetic.minus(own).estimate(),
-                    both.minus(own).estimate(),
-                    control.estimate(),
-                    control.minus(own).estimate());
+                    both.minus(own).estimate());
         }
 
         int count() {
@@ -282,8 +262,9 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         PatientBootstrap dice(TrainingSet set) {
             return PatientBootstrap.ofDice(scores.stream()
                     .filter(score -> score.trainedOn().equals(set))
+                    .findFirst()
                     .map(this::in)
-                    .toList());
+                    .orElse(List.of()));
         }
 
         private List<PatientScore> in(UNetScore score) {

@@ -31,8 +31,6 @@ class TrainingSetTest {
     void refusesAnUnknownName() {
         assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
                 .hasMessageContainingAll(
-                        "real-xx",
-                        "real-all, real-cs, real-du, fedavg, draft, with-real-masks, syn-all, asyndgan, asyndgan+real-cs",
-                        "ADG-621");
+                        "real-xx", "real-all, real-cs, real-du, fedavg, draft, asyndgan, asyndgan+real-cs", "ADG-621");
     }
 }

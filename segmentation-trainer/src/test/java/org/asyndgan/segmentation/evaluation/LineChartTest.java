@@ -14,7 +14,7 @@ class LineChartTest {
 
     @Test
     void rendersAnSvgWithItsTitleAsLabel() {
-        String figure = LineChart.figure("Losses", "step", List.of(Curve.bySteps("D", List.of(1.0, 0.5))));
+        String figure = LineChart.figure("Losses", "step", List.of(new Curve("D", List.of(1.0, 2.0), List.of(1.0, 0.5))));
 
         assertThat(figure).contains("aria-label=\"Losses\"><svg").doesNotContain("<?xml");
     }
@@ -29,7 +29,7 @@ class LineChartTest {
 
     @Test
     void smoothsByAveragingEqualBuckets() {
-        Curve smoothed = Curve.bySteps("D", COUNT);
+        Curve smoothed = new Curve("D", COUNT, COUNT).smoothed();
 
         assertThat(smoothed.y()).hasSize(120).isSorted().isEqualTo(smoothed.x());
         assertThat(smoothed.y().get(0)).isEqualTo(4.5);

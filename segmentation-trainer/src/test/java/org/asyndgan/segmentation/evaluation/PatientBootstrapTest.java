@@ -52,15 +52,6 @@ class PatientBootstrapTest {
     }
 
     @Test
-    void averagesSeedsWithinEachPatient() {
-        var repeated = PatientBootstrap.ofDice(List.of(SPREAD, SPREAD, SPREAD));
-        var opposite = PatientBootstrap.ofDice(List.of(SPREAD, patients(0.8, 0.6, 0.5, 0.4, 0.2)));
-
-        assertThat(repeated.estimate().text(6)).isEqualTo(of(SPREAD).estimate().text(6));
-        assertThat(opposite.estimate().text(3)).isEqualTo("0.500 (0.500 to 0.500)");
-    }
-
-    @Test
     void averagesOverPatientsAndThenOverAnnotatedClassesLikeTheScore() {
         var onlyPredicted = result(new ConfusionMatrix(0, 3, 0, 6));
         List<PatientScore> two = List.of(
@@ -133,6 +124,6 @@ class PatientBootstrapTest {
     }
 
     private static PatientBootstrap of(List<PatientScore> patients) {
-        return PatientBootstrap.ofDice(List.of(patients));
+        return PatientBootstrap.ofDice(patients);
     }
 }

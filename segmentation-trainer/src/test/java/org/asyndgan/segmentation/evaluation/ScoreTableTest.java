@@ -19,51 +19,18 @@ class ScoreTableTest {
             score(own("cs"), 0.5),
             score(own("du"), 0.75),
             score(TrainingSet.ASYNDGAN, 0.6),
-            score(TrainingSet.ASYNDGAN, 0.8),
             score(both("cs"), 0.85)));
 
     @Test
-    void givesMeanAndDeviationOverSeeds() {
-        // √((0.1² + 0.1²) / (2 - 1)) = 0.1414
-        assertThat(table.table().rows().get(3)).startsWith("asyndgan", "2", "40", "0.700 ± 0.141", "0.400 ± 0.000");
-        assertThat(table.table().rows().get(0))
-                .containsExactly("real-all", "1", "40", "0.900", "0.400", "0.100", "0.200", "3.0");
-        assertThat(table.csv()).contains("samples,Dice,Dice sd,", "HD95 sd,Dice of ", "\nasyndgan,2,40,0.7000,0.1414,");
+    void hasOneRowPerTrainingSet() {
+        assertThat(table.overall().rows())
+                .hasSize(5)
+                .startsWith(List.of("all real images", "0.900", "0.400", "0.100", "0.200", "3.0"));
     }
 
     @Test
     void showsEachClassAndADashForOneThatNoImageShows() {
         assertThat(table.html()).contains("<th>Dice of a&lt;b</th>", "<td>0.900</td><td>-</td></tr>");
-    }
-
-    @Test
-    void testsThePapersClaimsForEachClass() {
-        ScoreTable scores = new ScoreTable(List.of(
-                score(TrainingSet.REAL_ALL, 0.8),
-                score(own("a"), 0.5),
-                score(own("b"), 0.7),
-                score(TrainingSet.ASYNDGAN, 0.6),
-                score(both("a"), 0.65),
-                score(both("b"), 0.65)));
-
-        assertThat(scores.claims().rows().get(0)).containsExactly("a<b", "0.600", "0.750", "0.600", "1 of 2");
-        assertThat(new ScoreTable(List.of(score(own("a"), 0.5))).claims().rows().get(0))
-                .containsExactly("a<b", "-", "-", "0.500", "-");
-    }
-
-    @Test
-    void comparesNoTrainingSetWithFewerSeedsAndSaysHowManySitesItAverages() {
-        ScoreTable unfinished = new ScoreTable(List.of(
-                score(TrainingSet.REAL_ALL, 0.8),
-                score(own("a"), 0.5),
-                score(own("a"), 0.5),
-                score(own("b"), 0.7),
-                score(TrainingSet.ASYNDGAN, 0.6),
-                score(TrainingSet.ASYNDGAN, 0.6),
-                score(both("a"), 0.65)));
-
-        assertThat(unfinished.claims().rows().get(0)).containsExactly("a<b", "0.600", "-", "0.500", "-");
-        assertThat(unfinished.claims().header()).contains("mean of single sites (1)");
     }
 
     @Test

@@ -55,17 +55,6 @@ class UtilityTest {
     }
 
     @Test
-    void showsTheControlOnlyWhereItWasTrained() {
-        var control = new TrainingSet(TrainingSet.Kind.CONTROL, List.of("mercy"));
-
-        Utility controlled = Utility.of(List.of(uNet(own("mercy"), 0.8, 0.1), uNet(control, 0.9, 0.7)));
-
-        assertThat(controlled.csv()).contains("mercy,own,5,control - own,0.1000,", "mercy,others,5,control,0.7000,");
-        assertThat(controlled.markdown()).contains("| control", "“Control” is pre-trained");
-        assertThat(utility.markdown()).doesNotContainIgnoringCase("control");
-    }
-
-    @Test
     void doesNotCallADifferenceWithinItsIntervalClear() {
         var synthetic = UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients(0.5, 0.5, 0.5, 0.5, 0.5)));
         var own = UNetScore.of(own("a"), 1, Map.of("a", patients(0.1, 0.9, 0.2, 0.9, 0.5)));
@@ -103,15 +92,5 @@ class UtilityTest {
                         .sites())
                 .extracting(site -> site.ownPatients().patients())
                 .containsExactly(0, 10);
-    }
-
-    @Test
-    void poolsFoldsByPatientAndNotByFold() {
-        UNetScore pooled = UNetScore.ofFolds(List.of(
-                UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients(1, 1), "b", patients(1))),
-                UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("b", patients(0)))));
-
-        assertThat(pooled.dice()).isEqualTo(0.75);
-        assertThat(pooled.sites().get("b").dice()).isEqualTo(0.5);
     }
 }

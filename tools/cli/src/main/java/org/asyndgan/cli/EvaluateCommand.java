@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FolderTree;
@@ -117,7 +116,7 @@ public final class EvaluateCommand implements Runnable {
                         trainingSites(settings, images),
                         cache.path().resolve("copies"),
                         screen);
-                scores = train(new Comparison(settings, set -> cache, real), settings, samples, screen);
+                scores = train(new Comparison(settings, cache, real), settings, samples, screen);
                 var shown = real.trainingBySite().isEmpty() ? real.examples() : real.trainingBySite();
                 pictures = RealReferences.of(shown, settings.run()).picturesBeside(samples, settings.run());
             } finally {
@@ -177,7 +176,7 @@ public final class EvaluateCommand implements Runnable {
                     .forEach(site -> AnnotationSurvey.requireDeclared(
                             site, run.classTable(), run.image().plane(), warnings.accepted()));
         }
-        return new ExperimentSettings(run, own, summary, List.of(), List.of(), Optional.empty());
+        return new ExperimentSettings(run, own, summary, List.of(), List.of(), /* isRegrouped= */ false);
     }
 
     private static List<UNetScore> train(

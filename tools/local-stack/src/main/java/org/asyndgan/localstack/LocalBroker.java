@@ -35,7 +35,6 @@ public final class LocalBroker implements AutoCloseable {
     private final Consumer<Properties> changes;
     private final int port = LoopbackPort.free();
     private final int controllerPort = LoopbackPort.free();
-    private int advertisedPort = port;
     private KafkaRaftServer server;
 
     /**
@@ -55,7 +54,7 @@ public final class LocalBroker implements AutoCloseable {
 
     /** Returns the {@code bootstrap.servers} value for clients, which does not change across restarts. */
     public String bootstrapServers() {
-        return "127.0.0.1:" + advertisedPort;
+        return "127.0.0.1:" + port;
     }
 
     /** Returns the port that the broker listens on for clients. */
@@ -63,10 +62,6 @@ public final class LocalBroker implements AutoCloseable {
         return port;
     }
 
-    /** Directs clients to a relay on 127.0.0.1 that forwards to {@link #port}.  Call it before the start. */
-    public void advertise(int relayPort) {
-        advertisedPort = relayPort;
-    }
 
     /**
      * Returns a topic's size on disk in bytes, or 0 if it does not exist. Reads the files directly, because Kafka's
@@ -169,13 +164,12 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("log.dirs", folder.path().toString());
         settings.put("controller.quorum.voters", NODE + "@127.0.0.1:" + controllerPort);
 
-        // The broker's requests to itself, such as transaction markers, must not pass through a relay.
-        String internal = advertisedPort == port ? "" : ",INTERNAL://127.0.0.1:" + LoopbackPort.free();
+        
         String controller = ",CONTROLLER://127.0.0.1:" + controllerPort;
-        settings.put("listeners", "CLIENT://127.0.0.1:" + port + internal + controller);
-        settings.put("advertised.listeners", "CLIENT://" + bootstrapServers() + internal);
-        settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT");
-        settings.put("inter.broker.listener.name", internal.isEmpty() ? "CLIENT" : "INTERNAL");
+        settings.put("listeners", "CLIENT://127.0.0.1:" + port  + controller);
+        settings.put("advertised.listeners", "CLIENT://" + bootstrapServers() );
+        settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+        settings.put("inter.broker.listener.name", "CLIENT");
         settings.put("controller.listener.names", "CONTROLLER");
 
         settings.put("auto.create.topics.enable", "false");

@@ -13,7 +13,6 @@ import java.util.function.IntSupplier;
 import java.util.function.ObjLongConsumer;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.protocol.EightBitGradient;
-import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.SharedMask;
@@ -66,13 +65,6 @@ public final class MemoryLog {
         erased.add(site);
     }
 
-    /** Counts the masks, batches and gradients written so far, by site name. */
-    public Map<String, ExchangedBytes> exchanged() {
-        Map<String, ExchangedBytes> bySite = new TreeMap<>();
-        sites.forEach((site, topics) -> bySite.put(site.slug(), topics.exchanged));
-        return bySite;
-    }
-
     /** Opens the generator's ports; {@code limit} gives the maximum number of answers per site in each poll. */
     public GeneratorEnd generatorEnd(IntSupplier limit) {
         return new GeneratorEnd(limit);
@@ -92,11 +84,6 @@ public final class MemoryLog {
         public final MemoryTopic<SiteAnswer> answers = new MemoryTopic<>();
         public final MemoryTopic<Rejection> deadLetters = new MemoryTopic<>();
         public long answered;
-        private ExchangedBytes exchanged = ExchangedBytes.NONE;
-
-        private void count(long sent, long received, long updates) {
-            exchanged = exchanged.plus(new ExchangedBytes(sent, received, updates));
-        }
     }
 
     /** The ports of the generator. */
@@ -186,7 +173,6 @@ public final class MemoryLog {
                 records.forEach(journal::add);
                 for (SyntheticBatch batch : batches) {
                     of(batch.id().site()).batches.add(batch.withImages(EightBit.rounded(batch.images())));
-                    of(batch.id().site()).count(0, batch.images().size(), 0);
                 }
             });
             return journal.end();
@@ -263,10 +249,7 @@ public final class MemoryLog {
         public void share(List<SharedMask> masks, Runnable check) {
             check.run();
             Set<SharedMask> there = new HashSet<>(topics.masks.all());
-            masks.stream().filter(mask -> !there.contains(mask)).forEach(mask -> {
-                topics.masks.add(mask);
-                topics.count(mask.labels().size(), 0, 0);
-            });
+            masks.stream().filter(mask -> !there.contains(mask)).forEach(topics.masks::add);
         }
 
         @Override
@@ -284,9 +267,6 @@ public final class MemoryLog {
             writer.execute(() -> {
                 topics.answers.add(answer instanceof SiteGradient exact ? EightBitGradient.rounded(exact) : answer);
                 topics.answered = next;
-                if (answer instanceof SiteGradient sent) {
-                    topics.count(EightBitGradient.bytes(sent.gradient()), 0, 1);
-                }
             });
         }
     }

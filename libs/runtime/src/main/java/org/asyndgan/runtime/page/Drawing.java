@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
@@ -24,9 +23,6 @@ public enum Drawing {
     OVERLAY;
 
     private static final int OPAQUE = 0xFF000000;
-    private static final int SKY_BLUE = 0x56B4E9;
-    private static final int GREEN = 0x009E73;
-    private static final int VERMILION = 0xD55E00;
 
     /** Looks up a constant by name, ignoring case. */
     public static Optional<Drawing> of(String kind) {
@@ -68,20 +64,6 @@ public enum Drawing {
                 (tile, p) -> labels.at(p) == 0 ? background : OPAQUE | colours[labels.at(p)]);
     }
 
-    /** Tints the target classes on every tile: true positives green, false negatives orange, false positives blue. */
-    public static byte[] segmentation(
-            FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
-        IntBinaryOperator shown = shown(image, isRgb);
-        return render(truth.width(), truth.height(), tiles(image.dim(0), isRgb), (tile, p) -> {
-            int pixel = shown.applyAsInt(tile, p);
-            boolean isTarget = target.contains(truth.at(p));
-            if (target.contains(prediction.at(p))) {
-                return tint(pixel, isTarget ? GREEN : SKY_BLUE);
-            }
-            return isTarget ? tint(pixel, VERMILION) : pixel;
-        });
-    }
-
     /** Returns the ARGB colour by tile and position. */
     private static IntBinaryOperator shown(FloatTensor image, boolean isRgb) {
         byte[] pixels = EightBit.encode(image);
@@ -92,15 +74,6 @@ public enum Drawing {
                 | ((pixels[tile * plane + p] & 0xFF) << 16)
                 | ((pixels[tile * plane + stride + p] & 0xFF) << 8)
                 | (pixels[tile * plane + 2 * stride + p] & 0xFF);
-    }
-
-    /** Blends a colour over a pixel at 60 % opacity. */
-    private static int tint(int pixel, int colour) {
-        int blend = OPAQUE;
-        for (int shift = 0; shift <= 16; shift += 8) {
-            blend |= ((2 * ((pixel >> shift) & 0xFF) + 3 * ((colour >> shift) & 0xFF)) / 5) << shift;
-        }
-        return blend;
     }
 
     private static byte[] render(int width, int height, int tiles, IntBinaryOperator argbAt) {

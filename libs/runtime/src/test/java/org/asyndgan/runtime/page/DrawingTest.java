@@ -29,14 +29,11 @@ class DrawingTest {
     }
 
     @Test
-    void repeatsTheOverlayAndTheTintOnEveryTile() throws IOException {
+    void repeatsTheOverlayOnEveryTile() throws IOException {
         int orange = 0xFFE69F00;
         assertThat(row(Drawing.OVERLAY.png(labels, image, run))).containsExactly(0, orange, 0, orange, 0, orange);
         assertThat(row(Drawing.MASK.png(labels, image, run))).containsExactly(0xFF000000, orange);
-        // (2 · 6 + 3 · (0, 158, 115)) / 5 = (2, 97, 71)
-        assertThat(row(Drawing.segmentation(image, false, labels, labels, Set.of(1))))
-                .hasSize(6)
-                .endsWith(0xFF050505, 0xFF026147);
+        
     }
 
     private static int[] row(byte[] png) throws IOException {

@@ -3,7 +3,6 @@ package org.asyndgan.lab.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FolderTree;
@@ -34,12 +33,7 @@ public class ThroughKafka {
     @Param
     public FoldMode mode;
 
-    /** The one-way delay between the broker and each of its clients, in milliseconds. */
-    @Param("0")
-    public int delay;
-
     private Path folder;
-    private DelayRelay relay;
     private LocalStack stack;
     private ManagedWorkers workers;
     private RunTail<Object> records;
@@ -52,12 +46,7 @@ public class ThroughKafka {
         RunSettings run = chosen.run(mode);
         Path images = folder.resolve("images");
         chosen.writeSites(images);
-        stack = LocalStack.prepare(folder.resolve("stack"));
-        relay = new DelayRelay(stack.broker().port(), Duration.ofMillis(delay));
-        if (delay > 0) {
-            stack.broker().advertise(relay.port());
-        }
-        stack.start();
+        stack = LocalStack.open(folder.resolve("stack"));
         workers = new ManagedWorkers(stack, run, images, RunFolder.create(folder, run.name()), Map.of(), List.of(HEAP));
         records = RunTail.all(workers.link(), run, List.of());
         workers.roles().stream()
@@ -88,7 +77,7 @@ public class ThroughKafka {
         records.close();
         workers.close();
         stack.close();
-        relay.close();
+
         FolderTree.remove(folder);
     }
 }

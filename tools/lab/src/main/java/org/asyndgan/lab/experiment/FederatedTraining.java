@@ -3,12 +3,10 @@ package org.asyndgan.lab.experiment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
@@ -16,7 +14,6 @@ import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
-import org.asyndgan.segmentation.evaluation.ResultFolder;
 
 /**
  * Trains a run's U-Net by federated averaging (FedAvg, McMahan et al. 2017), in one process.
@@ -33,7 +30,6 @@ final class FederatedTraining implements AutoCloseable {
 
     private final SegmentationTraining global;
     private final List<Site> sites = new ArrayList<>();
-    private final Map<String, ExchangedBytes> exchanged = new TreeMap<>();
     private final long totalSteps;
     private long step;
 
@@ -44,7 +40,7 @@ final class FederatedTraining implements AutoCloseable {
         global.learnFrom(all);
         totalSteps = run.segmentation().steps();
         int count = data.trainingBySite().size();
-        new TreeMap<>(data.trainingBySite()).forEach((name, samples) -> {
+        new TreeMap<>(data.trainingBySite()).values().forEach(samples -> {
             // The first sites take the remainder. One that has no turn at all still needs a valid schedule.
             long steps = Math.max(1, (totalSteps + count - 1 - sites.size()) / count);
             // Sites augment independently. They can compute the initial weights from the seed, so those are not sent.
@@ -52,7 +48,7 @@ final class FederatedTraining implements AutoCloseable {
                     run.with("seed", run.seed() ^ sites.size()).with("segmentation.steps", steps), List.of());
             local.parameters().assign(global.parameters().values());
             local.learnFrom(samples);
-            sites.add(new Site(name, local, (float) samples.size() / all.size()));
+            sites.add(new Site(local, (float) samples.size() / all.size()));
         });
     }
 
@@ -67,12 +63,13 @@ final class FederatedTraining implements AutoCloseable {
     }
 
     /** Trains and scores the federated U-Net, as {@link Comparison#score} does the others. */
-    static UNetScore score(RunSettings run, Comparison comparison, ResultFolder folder, LongConsumer steps) {
+    static UNetScore score(RunSettings run, Comparison comparison, LongConsumer steps) {
         try (var federation = new FederatedTraining(run, comparison.real())) {
-            var losses = comparison.train(TrainingSet.FEDAVG, federation::step, steps);
-            var result = comparison.evaluate(TrainingSet.FEDAVG, federation.global(), losses, federation.exchanged());
-            folder.writeJson(Comparison.UNetResult.file(TrainingSet.FEDAVG, run.seed()), result);
-            return result.score();
+            while (!federation.global.isFinished()) {
+                federation.step();
+                steps.accept(federation.step);
+            }
+            return comparison.evaluate(TrainingSet.FEDAVG, federation.global());
         }
     }
 
@@ -93,10 +90,6 @@ final class FederatedTraining implements AutoCloseable {
             for (int i = 0; i < mean.length; i++) {
                 mean[i] += site.weight * sent[i];
             }
-            exchanged.merge(
-                    site.name,
-                    new ExchangedBytes((long) Float.BYTES * sent.length, (long) Float.BYTES * mean.length, 1),
-                    ExchangedBytes::plus);
         }
         sites.forEach(site -> site.training.parameters().assign(mean));
         return mean;
@@ -107,16 +100,11 @@ final class FederatedTraining implements AutoCloseable {
         return global;
     }
 
-    /** Counts the weights exchanged so far, by site name. */
-    Map<String, ExchangedBytes> exchanged() {
-        return new TreeMap<>(exchanged);
-    }
-
     @Override
     public void close() {
         global.close();
         sites.forEach(site -> site.training.close());
     }
 
-    private record Site(String name, SegmentationTraining training, float weight) {}
+    private record Site(SegmentationTraining training, float weight) {}
 }

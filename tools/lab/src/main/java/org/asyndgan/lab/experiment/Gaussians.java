@@ -70,6 +70,9 @@ public final class Gaussians {
      * @throws IllegalArgumentException if steps or seeds are below 1
      */
     public static GaussianResults run(long steps, int seeds, ExperimentObserver observer) {
+        if (seeds < 1) {
+            throw new IllegalArgumentException("--seeds " + seeds + " must be 1 or more");
+        }
         List<SiteDataset> sites =
                 IntStream.range(0, SITES).mapToObj(Gaussians::site).toList();
         Map<String, List<SiteDataset>> gans = new LinkedHashMap<>();
@@ -78,7 +81,7 @@ public final class Gaussians {
         gans.put(GaussianResults.ASYNDGAN, sites);
         Map<String, List<double[]>> samples = new LinkedHashMap<>();
         gans.forEach((name, data) -> {
-            for (long seed : Experiment.seeds(RUN, seeds)) {
+            for (long seed = 1; seed <= seeds; seed++) {
                 // Every GAN sees three images per step.
                 RunSettings run = RUN.with(Map.of("steps", steps, "seed", seed, "batchSize", SITES / data.size()));
                 observer.stage(name + ", seed " + seed);
@@ -116,9 +119,8 @@ public final class Gaussians {
             sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
         }
         Network generator = GENERATOR.open(weights.at("generator").value());
-        try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
+        try (InProcessTraining gan = new InProcessTraining(run, generator, sites)) {
             return gan.finish(observer).stream()
-                    .flatMap(List::stream)
                     .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))
                     .toArray();

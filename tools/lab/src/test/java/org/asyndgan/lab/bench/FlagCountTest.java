@@ -26,7 +26,7 @@ class FlagCountTest {
                 .sorted()
                 .toList();
 
-        assertThat(flags).contains("--unguarded", "--folds", "--withhold-body").hasSizeLessThanOrEqualTo(110);
+        assertThat(flags).contains("--unguarded", "--tuning", "--withhold-body").hasSizeLessThanOrEqualTo(110);
     }
 
     private static Stream<String> flags(CommandLine command) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.DemoCommand;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -41,7 +40,7 @@ class DemoQualityIT {
 
         try (var gan = new InProcessTraining(run, images);
                 var uNet = new SegmentationTraining(run, List.of())) {
-            uNet.learnFrom(LazyList.concat(gan.finish(new RecordingObserver())));
+            uNet.learnFrom(gan.finish(new RecordingObserver()));
             while (!uNet.isFinished()) {
                 uNet.step();
             }

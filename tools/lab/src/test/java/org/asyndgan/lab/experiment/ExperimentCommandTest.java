@@ -47,7 +47,7 @@ class ExperimentCommandTest {
     void rejectsResultsOfOtherSettingsOrFiles() throws Exception {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
 
-        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,");
+        assertThat(folder.resolve("out/utility.csv")).content().contains(",both,");
 
         // 3,000 steps show each of the few images more than 40 times.
         assertThat(run(1, experiment()))
@@ -66,23 +66,6 @@ class ExperimentCommandTest {
     }
 
     @Test
-    void sharesBaselinesBetweenGeneratorSettingsButNotBetweenUNetSchedules() throws IOException {
-        String shared = "--baselines=" + folder.resolve("real");
-        run(0, experiment(shared, "--train-on=real-all", "--segmentation-steps=1", "--steps=2"));
-        Path score = folder.resolve("real/unets/real-all-seed1.json");
-        var scoredAt = Files.getLastModifiedTime(score);
-        Files.move(folder.resolve("out"), folder.resolve("first"));
-
-        run(0, experiment(shared, "--train-on=real-all", "--segmentation-steps=1", "--steps=3"));
-
-        assertThat(Files.getLastModifiedTime(score)).isEqualTo(scoredAt);
-        assertThat(folder.resolve("out/table.csv")).content().contains("\nreal-all,1,");
-        Files.move(folder.resolve("out"), folder.resolve("second"));
-        assertThat(run(1, experiment(shared, "--segmentation-steps=2", "--steps=3")))
-                .contains("segmentation.steps was 1 and is now 2.", "another --baselines");
-    }
-
-    @Test
     void rejectsResultsFromBeforeTheCurrentUNetMethod() throws IOException {
         run(0, experiment("--segmentation-steps=1", "--steps=2"));
         Path settings = folder.resolve("out/settings.json");
@@ -90,18 +73,6 @@ class ExperimentCommandTest {
 
         assertThat(run(1, experiment("--segmentation-steps=1", "--steps=2")))
                 .contains("u-net-method was not set", "ADG-623");
-    }
-
-    @Test
-    void crossValidatesAnAsyncRunOnEveryPatientOnce() throws Exception {
-        run(0, experiment("--segmentation-steps=1", "--steps=4", "--mode=async", "--folds=2"));
-
-        assertThat(folder.resolve("out/utility.csv")).content().contains("mercy,own,6,both,", "mercy,others,6,both,");
-        // 3 + 3 images with 2 views give 4 · 12 synthetic samples, and mercy has 6 real ones.
-        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,54,");
-        assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"ASYNC\"");
-        assertThat(run(1, experiment("--mode=async", "--folds=3")))
-                .contains("folds was 2 and is now 3", "steps was 4 and is now 3800");
     }
 
     @Test
@@ -139,7 +110,8 @@ class ExperimentCommandTest {
     void rejectsInvalidOptions() {
         String spinning = runFile("{\"segmentation\": {\"augmentation\": \"spin=3@0.2\"}}");
         assertThat(run(1, "experiment", "--data=data", "--out=out", spinning)).contains("spin=3@0.2", "strong, none");
-        assertThat(run(1, experiment("--seeds=0"))).isEqualTo("--seeds 0 must be 1 or more");
+        assertThat(run(1, "gaussians", "--seeds=0", "--out=" + folder.resolve("out")))
+                .isEqualTo("--seeds 0 must be 1 or more");
     }
 
     @Test

@@ -9,7 +9,6 @@ import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.protocol.ExchangedBytes;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
@@ -58,8 +57,6 @@ class FederatedTrainingTest {
                 b.parameters().assign(mean);
             }
             assertThat(federation.global().isFinished()).isTrue();
-            long bytes = 2L * Float.BYTES * a.parameters().count();
-            assertThat(federation.exchanged()).containsEntry("b", new ExchangedBytes(bytes, bytes, 2));
         }
     }
 
