@@ -548,7 +548,15 @@ final class SiteRuns implements RunSelector {
 
         SiteManifest manifest(SiteId site, String session) {
             return hasCopyAlarm
-                    ? new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.ALARM, Optional.empty())
+                    ? new SiteManifest(
+                            site,
+                            session,
+                            participation,
+                            0,
+                            0,
+                            CopyCheckStatus.ALARM,
+                            Optional.empty(),
+                            /* hasDenoiser= */ false)
                     : SiteManifest.stateOnly(site, session, participation);
         }
     }

@@ -19,6 +19,7 @@ import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.PrivacyPlan;
+import org.asyndgan.discriminator.fixture.MemoryAccount;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -84,7 +85,7 @@ class CanariesTest {
                 Map.of("image.size", SIDE, "image.symmetry", "NONE", "discriminator.kind", "PATCH"));
         DpSgdSettings training = DpSgdSettings.plan(masks.count(), List.of(), masks.count(), 10, DELTA, 1)
                 .withNoise(NOISE * ofTheNoise);
-        PrivacyAccount account = PrivacyAccount.planned(training, new byte[32]);
+        PrivacyAccount account = new MemoryAccount(training, 1, new byte[32]);
         CanaryNetwork network = new CanaryNetwork();
 
         new SiteDiscriminator(run, network, network, masks, step -> List.of(), WarmUp.NONE, Optional.of(account))

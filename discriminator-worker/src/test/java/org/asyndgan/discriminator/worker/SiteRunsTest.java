@@ -27,11 +27,11 @@ import org.asyndgan.discriminator.approval.MaskExamples;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
@@ -527,8 +527,8 @@ class SiteRunsTest implements SiteRuns.Site {
         start(Approval.MANUAL).select(List.of(OLD));
         var site = new SiteId("mercy");
         LabelMap striped = LabelMap.generate(4, 4, 2, p -> p % 2);
-        var masks = new ArrayList<>(Collections.nCopies(30, new SharedMask(site, "plain", striped.mapped(k -> 1))));
-        masks.add(new SharedMask(site, "striped", striped));
+        var masks = new ArrayList<>(Collections.nCopies(30, UnpaddedMasks.of(site, "plain", striped.mapped(k -> 1))));
+        masks.add(UnpaddedMasks.of(site, "striped", striped));
 
         assertThat(MaskExamples.select(masks)).hasSize(16).startsWith(striped);
         assertThat(person().examples().firstAsText("old").orElseThrow().lines().distinct())

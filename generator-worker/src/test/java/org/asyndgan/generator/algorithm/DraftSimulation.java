@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.fixture.MemorySnapshots;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
@@ -38,7 +39,6 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStage;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -594,7 +594,7 @@ class DraftSimulation {
             sites.add(this);
             end.share(
                     IntStream.range(0, masks)
-                            .mapToObj(i -> new SharedMask(id, "m" + i, mask))
+                            .mapToObj(i -> UnpaddedMasks.of(id, "m" + i, mask))
                             .toList(),
                     () -> {});
             present(Participation.JOINED);

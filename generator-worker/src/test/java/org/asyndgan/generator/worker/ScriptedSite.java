@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -53,10 +53,17 @@ final class ScriptedSite implements WorkerRole {
         Arrays.fill(labels, 0, side, (byte) 1);
         SiteLink link = context.own(new SiteLink(context.link(), context.run(), site));
         link.share(
-                List.of(new SharedMask(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))),
+                List.of(UnpaddedMasks.of(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))),
                 () -> {});
         link.present(new SiteManifest(
-                site, UUID.randomUUID().toString(), Participation.JOINED, 1, 1, CopyCheckStatus.OFF, Optional.empty()));
+                site,
+                UUID.randomUUID().toString(),
+                Participation.JOINED,
+                1,
+                1,
+                CopyCheckStatus.OFF,
+                Optional.empty(),
+                /* hasDenoiser= */ false));
         link.startAt(link.answered());
         calls.add("open " + context.run().name());
         return new Answering(link, context.run().name());

@@ -54,11 +54,6 @@ public record EightBitGradient(byte[] levels, double[] factors) {
         return new EightBitGradient(levels, factors);
     }
 
-    /** The size of the levels and factors of a gradient of shape [B, C, H, W]. */
-    public static long bytes(FloatTensor gradient) {
-        return gradient.size() + (long) Double.BYTES * gradient.dim(0) * gradient.dim(1);
-    }
-
     private static int steps(double exact, double uniform) {
         return Math.min(STEPS, (int) Math.floor(exact + uniform));
     }

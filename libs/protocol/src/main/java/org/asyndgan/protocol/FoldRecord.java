@@ -103,19 +103,7 @@ public record FoldRecord(
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy,
             long masksEnd,
-            boolean hasDenoiser) {
-
-        /** Creates the change of a site without a denoiser. */
-        public MemberChange(
-                SiteId site,
-                Status status,
-                int images,
-                CopyCheckStatus copyCheck,
-                Optional<PrivacyStatement> privacy,
-                long masksEnd) {
-            this(site, status, images, copyCheck, privacy, masksEnd, false);
-        }
-    }
+            boolean hasDenoiser) {}
 
     /** Status of a site. */
     public enum Status {

@@ -51,20 +51,6 @@ public record SampleOrigin(
         }
     }
 
-    /** Creates the provenance of images that were made without a draft. */
-    public SampleOrigin(
-            long seed,
-            List<SiteShare> shares,
-            int sitesWithoutAlarm,
-            int sitesWithAlarm,
-            Optional<PrivacyStatement> privacy,
-            Optional<WeightsOrigin> initialWeights,
-            List<Withdrawal> withdrawals,
-            int revision,
-            MaskComparison masks) {
-        this(seed, shares, sitesWithoutAlarm, sitesWithAlarm, privacy, initialWeights, withdrawals, revision, masks, 0);
-    }
-
     public int sites() {
         return shares.size();
     }

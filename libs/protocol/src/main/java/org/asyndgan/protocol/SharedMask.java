@@ -1,6 +1,5 @@
 package org.asyndgan.protocol;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,44 +49,6 @@ public record SharedMask(
         fieldOfView.requireInside(labels);
         incomplete = Set.copyOf(incomplete);
         patients = List.copyOf(patients);
-    }
-
-    /** Creates a mask without padding, of a size that is common at its site. */
-    public SharedMask(
-            SiteId site,
-            String id,
-            LabelMap labels,
-            Optional<SlicePosition> slice,
-            Set<Integer> incomplete,
-            Optional<LabelMap> unknown,
-            List<PatientCount> patients) {
-        this(
-                site,
-                id,
-                labels,
-                slice,
-                incomplete,
-                unknown,
-                FieldOfView.whole(labels.height(), labels.width()),
-                true,
-                patients);
-    }
-
-    /** Creates a fully annotated mask of a site with many patients. */
-    public SharedMask(SiteId site, String id, LabelMap labels, Optional<SlicePosition> slice) {
-        this(
-                site,
-                id,
-                labels,
-                slice,
-                Set.of(),
-                Optional.empty(),
-                Collections.nCopies(labels.classes(), PatientCount.MANY));
-    }
-
-    /** Creates the mask of a picture. */
-    public SharedMask(SiteId site, String id, LabelMap labels) {
-        this(site, id, labels, Optional.empty());
     }
 
     /** The maximum number of masks per site: 200,000 up to 512 x 512 pixels, and as many pixels in larger masks. */

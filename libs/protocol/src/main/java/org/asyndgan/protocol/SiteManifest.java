@@ -33,21 +33,10 @@ public record SiteManifest(
         }
     }
 
-    /** Creates the manifest of a site without a denoiser. */
-    public SiteManifest(
-            SiteId site,
-            String session,
-            Participation participation,
-            int images,
-            int masks,
-            CopyCheckStatus copyCheck,
-            Optional<PrivacyStatement> privacy) {
-        this(site, session, participation, images, masks, copyCheck, privacy, false);
-    }
-
     /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */
     public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
-        return new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.OFF, Optional.empty());
+        return new SiteManifest(
+                site, session, participation, 0, 0, CopyCheckStatus.OFF, Optional.empty(), /* hasDenoiser= */ false);
     }
 
     /** Whether only {@link #participation} is meaningful; the other values of earlier manifests then still apply. */

@@ -41,28 +41,6 @@ public record SyntheticSample(
         fieldOfView.requireInside(labels);
     }
 
-    /** Creates a sample without padding. */
-    public SyntheticSample(
-            GeneratorVersion generatedBy,
-            String id,
-            int index,
-            int count,
-            int slice,
-            LabelMap labels,
-            FloatTensor image,
-            SampleOrigin origin) {
-        this(
-                generatedBy,
-                id,
-                index,
-                count,
-                slice,
-                labels,
-                image,
-                origin,
-                FieldOfView.whole(labels.height(), labels.width()));
-    }
-
     /** Creates a sample whose id follows from the origin's seed and the index. */
     public static SyntheticSample of(
             GeneratorVersion generatedBy,

@@ -10,7 +10,6 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.runtime.telemetry.Telemetry;
-import org.asyndgan.runtime.telemetry.WorkerHealth;
 
 /** The resources of a {@link RunTask}, valid until the task ends or the connection is lost. */
 public final class RunContext implements AutoCloseable {
@@ -64,10 +63,6 @@ public final class RunContext implements AutoCloseable {
             telemetry = local.publishingAs(site.map(RunEvent::sourceOf).orElse(kind), outbox::send);
         }
         return telemetry;
-    }
-
-    public WorkerHealth health() {
-        return local.health();
     }
 
     /** Registers a resource to be closed with this context, in reverse order of registration. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -25,7 +24,6 @@ import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 
 /**
  * Trains and evaluates the U-Nets of one seed.
@@ -68,12 +66,12 @@ public final class Comparison {
     }
 
     /**
-     * Reads the real samples for {@link TrainingSet#baselines}, which are scored on all classes.
+     * Reads the real samples for {@link TrainingSet#baselines}.
      *
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
-        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), /* isRegrouped= */ false);
+        var settings = new ExperimentSettings(run, data, summary, /* isRegrouped= */ false);
         return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 
@@ -151,16 +149,7 @@ public final class Comparison {
 
     /** Scores a trained U-Net on the test cases. */
     public UNetScore evaluate(TrainingSet set, SegmentationTraining uNet) {
-        UNetScore all = uNet.score(set, test);
-        List<String> target =
-                settings.targetClasses().stream().map(run.classTable()::name).toList();
-        if (target.size() == run.image().labels().size() - 1) {
-            return all;
-        }
-        Map<String, List<PatientScore>> patients = new TreeMap<>(all.patients());
-        patients.replaceAll(
-                (site, tested) -> tested.stream().map(one -> one.only(target)).toList());
-        return UNetScore.of(all.trainedOn(), all.samples(), patients);
+        return uNet.score(set, test);
     }
 
     public SegmentationData real() {
@@ -181,7 +170,7 @@ public final class Comparison {
     }
 
     /** Fails with ADG-610 if the samples of these sets do not fit in memory together with a GAN or a U-Net. */
-    public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
+    private static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
         RunSettings run = settings.run();
         long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
         if (sets.stream().anyMatch(set -> set.synthetic().isPresent())) {

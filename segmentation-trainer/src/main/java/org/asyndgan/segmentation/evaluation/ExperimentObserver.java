@@ -3,7 +3,7 @@ package org.asyndgan.segmentation.evaluation;
 /** Receives the progress of an experiment, on the thread that trains. An exception thrown here aborts training. */
 public interface ExperimentObserver {
 
-    /** Called when a stage starts, such as {@code seed 1: U-Net on real-all}. */
+    /** Called when a stage starts, such as {@code U-Net on real-all}. */
     void stage(String what);
 
     /** Reports a result or remark within the stage. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -20,26 +19,18 @@ import org.asyndgan.protocol.RunSettings;
  * @param run run settings that include the labels and channels of the data
  * @param data the data set; the test cases of all sites are used, including sites that do not train
  * @param summary the statistics of that data set
- * @param sites the sites to train on; empty for all that have training cases
- * @param target label values to score; empty for all except the background
  * @param isRegrouped whether the patients were divided into artificial sites, which may be too small for a denoiser
  */
-public record ExperimentSettings(
-        RunSettings run,
-        DatasetFolder data,
-        DatasetSummary summary,
-        List<String> sites,
-        List<Integer> target,
-        boolean isRegrouped) {
+public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSummary summary, boolean isRegrouped) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
     private static final int U_NET_METHOD = 2;
 
-    /** Fails with ADG-218, ADG-622 or ADG-625 if the sites or the target do not match the data. */
+    /** Fails with ADG-218 if a site has a reserved name, or ADG-622 if training or test cases are missing. */
     public ExperimentSettings {
         List<String> training =
                 data.trainingSites().stream().map(SiteFolder::name).toList();
-        sites = sites.isEmpty() ? training : sites.stream().distinct().sorted().toList();
+
         if (training.isEmpty()
                 || data.sites().stream().allMatch(site -> site.cases(Split.TEST).isEmpty())) {
             throw new CodedException(
@@ -47,43 +38,29 @@ public record ExperimentSettings(
                     "Folder " + data.root() + " lacks training or test cases, and an experiment needs both. Mark some"
                             + " \"train\" and some \"test\" in the manifest's split column.");
         }
-        if (!training.containsAll(sites)) {
-            throw new CodedException(
-                    ErrorCode.EXPERIMENT_DATA_MISSING,
-                    "Not all of --sites " + String.join(",", sites) + " have training cases in " + data.root()
-                            + ". Choose from " + String.join(", ", training) + ".");
-        }
-        if (sites.contains("all")) {
+
+        if (training.contains("all")) {
             throw new CodedException(
                     ErrorCode.SITE_NAME_INVALID,
                     "Site all in " + data.root() + " uses a reserved name. Rename its folder.");
         }
-        List<Integer> foreground =
-                run.image().labels().subList(1, run.image().labels().size());
-        target = target.isEmpty() ? foreground : List.copyOf(target);
-        if (!foreground.containsAll(target)) {
-            throw new CodedException(
-                    ErrorCode.TARGET_INVALID,
-                    "--target " + target + " is not among the data's foreground labels. Choose from " + foreground
-                            + ".");
-        }
     }
 
-    /** The number of training samples at the selected sites, counting each view of an image. */
+    /** The names of the sites that have training cases. */
+    public List<String> sites() {
+        return siteFolders().stream().map(SiteFolder::name).toList();
+    }
+
+    /** The number of training samples, counting each view of an image. */
     public long realSamples() {
         long images = summary.sites().stream()
-                .filter(site -> sites.contains(site.name()))
                 .mapToLong(DatasetSummary.Site::trainImages)
                 .sum();
         return images * run.image().views();
     }
 
     public List<SiteFolder> siteFolders() {
-        return data.sites().stream().filter(site -> sites.contains(site.name())).toList();
-    }
-
-    Set<Integer> targetClasses() {
-        return target.stream().map(run.image().labels()::indexOf).collect(Collectors.toSet());
+        return data.trainingSites();
     }
 
     /** Returns the settings as text, keyed by name. Includes the engine and a hash of the data, but not the seed. */
@@ -94,13 +71,13 @@ public record ExperimentSettings(
         all.put("u-net-patch", Integer.toString(run.uNetFrame().rows()));
         all.put("u-net-method", Integer.toString(U_NET_METHOD));
         for (DatasetSummary.Site site : summary.sites()) {
-            int training = sites.contains(site.name()) ? site.cases(Split.TRAIN) : 0;
+
             all.put(
                     "site " + site.name(),
-                    training + " training, " + site.cases(Split.TEST) + " test cases, hash "
+                    site.cases(Split.TRAIN) + " training, " + site.cases(Split.TEST) + " test cases, hash "
                             + Integer.toHexString(site.contentHash()));
         }
-        all.put("target", target.toString());
+
         all.put("engine", Engine.describe());
         return all;
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -88,6 +89,8 @@ class SampleFileTest {
                         Optional.empty(),
                         List.of(),
                         0,
-                        MaskComparison.NONE));
+                        MaskComparison.NONE,
+                        /* denoisers= */ 0),
+                FieldOfView.whole(2, 2));
     }
 }

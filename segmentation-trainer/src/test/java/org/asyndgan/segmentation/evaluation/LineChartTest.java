@@ -14,7 +14,8 @@ class LineChartTest {
 
     @Test
     void rendersAnSvgWithItsTitleAsLabel() {
-        String figure = LineChart.figure("Losses", "step", List.of(new Curve("D", List.of(1.0, 2.0), List.of(1.0, 0.5))));
+        String figure =
+                LineChart.figure("Losses", "step", List.of(new Curve("D", List.of(1.0, 2.0), List.of(1.0, 0.5))));
 
         assertThat(figure).contains("aria-label=\"Losses\"><svg").doesNotContain("<?xml");
     }

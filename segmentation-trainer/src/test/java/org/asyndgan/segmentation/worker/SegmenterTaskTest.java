@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.nn.backend.Engine;
@@ -341,7 +342,9 @@ class SegmenterTaskTest implements SampleInbox {
                         Optional.empty(),
                         List.of(),
                         revision,
-                        MaskComparison.NONE));
+                        MaskComparison.NONE,
+                        /* denoisers= */ 0),
+                FieldOfView.whole(SIDE, SIDE));
     }
 
     private Path writeSite(String name, int samples) throws IOException {

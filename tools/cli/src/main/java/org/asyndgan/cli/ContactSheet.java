@@ -68,12 +68,7 @@ public final class ContactSheet {
 
     private static SiteDataset firstCases(SiteFolder site, RunSettings run) {
         List<CaseFiles> cases = site.cases(Split.TRAIN).isEmpty() ? site.cases() : site.cases(Split.TRAIN);
-        var some = new SiteFolder(
-                site.name(),
-                cases.subList(0, Math.min(MAX_CASES, cases.size())),
-                site.labelMapping(),
-                site.description(),
-                site.skipped());
+        var some = site.withCases(cases.subList(0, Math.min(MAX_CASES, cases.size())));
         return SiteDataset.load(some, run.classTable(), run.dataset());
     }
 

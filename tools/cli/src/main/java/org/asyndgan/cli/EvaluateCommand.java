@@ -176,7 +176,7 @@ public final class EvaluateCommand implements Runnable {
                     .forEach(site -> AnnotationSurvey.requireDeclared(
                             site, run.classTable(), run.image().plane(), warnings.accepted()));
         }
-        return new ExperimentSettings(run, own, summary, List.of(), List.of(), /* isRegrouped= */ false);
+        return new ExperimentSettings(run, own, summary, /* isRegrouped= */ false);
     }
 
     private static List<UNetScore> train(

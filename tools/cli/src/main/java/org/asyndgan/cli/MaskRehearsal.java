@@ -79,7 +79,7 @@ final class MaskRehearsal {
     }
 
     private SiteDataset load(SiteFolder site, List<CaseFiles> cases) {
-        var part = new SiteFolder(site.name(), cases, site.labelMapping(), site.description(), site.skipped());
+        var part = site.withCases(cases);
         return SiteDataset.load(part, run.classTable(), run.dataset());
     }
 

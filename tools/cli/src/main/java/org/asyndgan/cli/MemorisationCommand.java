@@ -113,7 +113,7 @@ final class MemorisationCommand implements Runnable {
         List<CaseFiles> cases = site.cases(Split.TRAIN).stream()
                 .filter(files -> chosen.contains(files.group()))
                 .toList();
-        return new SiteFolder(site.name(), cases, site.labelMapping(), site.description(), site.skipped());
+        return site.withCases(cases);
     }
 
     private DenoiserPlan plan(RunSettings run, SiteFolder group) {

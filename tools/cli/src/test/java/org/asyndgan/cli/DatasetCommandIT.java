@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.report.NnUNetIntegrity;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.SharedStack;
@@ -103,7 +104,9 @@ class DatasetCommandIT {
                                 Optional.empty(),
                                 List.of(),
                                 0,
-                                MaskComparison.NONE)))
+                                MaskComparison.NONE,
+                                /* denoisers= */ 0),
+                        FieldOfView.whole(8, 8)))
                 .toList();
     }
 

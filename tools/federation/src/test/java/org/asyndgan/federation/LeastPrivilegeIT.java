@@ -629,6 +629,14 @@ class LeastPrivilegeIT {
     }
 
     private static SiteManifest manifest(SiteId site) {
-        return new SiteManifest(site, "session", Participation.JOINED, 2, 2, CopyCheckStatus.OFF, Optional.empty());
+        return new SiteManifest(
+                site,
+                "session",
+                Participation.JOINED,
+                2,
+                2,
+                CopyCheckStatus.OFF,
+                Optional.empty(),
+                /* hasDenoiser= */ false);
     }
 }

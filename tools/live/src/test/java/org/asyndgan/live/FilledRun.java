@@ -52,7 +52,13 @@ final class FilledRun {
         sites.forEach(site -> event("site/" + site, 0, "started", new SiteStatus(0, "", false)));
         List<FoldRecord.MemberChange> joined = sites.stream()
                 .map(site -> new FoldRecord.MemberChange(
-                        new SiteId(site), FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))
+                        new SiteId(site),
+                        FoldRecord.Status.JOINED,
+                        40,
+                        CopyCheckStatus.OFF,
+                        Optional.empty(),
+                        40,
+                        /* hasDenoiser= */ false))
                 .toList();
         record(0, List.of(), joined, 0);
         joined.forEach(change ->
@@ -97,7 +103,13 @@ final class FilledRun {
                 step,
                 List.of(),
                 List.of(new FoldRecord.MemberChange(
-                        new SiteId(site), FoldRecord.Status.LEFT, 40, CopyCheckStatus.OFF, Optional.empty(), 40)),
+                        new SiteId(site),
+                        FoldRecord.Status.LEFT,
+                        40,
+                        CopyCheckStatus.OFF,
+                        Optional.empty(),
+                        40,
+                        /* hasDenoiser= */ false)),
                 step);
         event("generator", step, "member, site " + site + ", status left", EventData.NONE);
     }

@@ -108,7 +108,13 @@ class LiveWorkerIT {
                             new GeneratorVersion(1, 0),
                             List.of(),
                             List.of(new FoldRecord.MemberChange(
-                                    MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))),
+                                    MERCY,
+                                    FoldRecord.Status.JOINED,
+                                    40,
+                                    CopyCheckStatus.OFF,
+                                    Optional.empty(),
+                                    40,
+                                    /* hasDenoiser= */ false))),
                     List.of());
             generator.commit(
                     record(FIRST, List.of(new FoldRecord.Fold(new BatchId(MERCY, 0), 0, 0, 1, 0, 1)), List.of()),

@@ -62,7 +62,6 @@ public final class LocalBroker implements AutoCloseable {
         return port;
     }
 
-
     /**
      * Returns a topic's size on disk in bytes, or 0 if it does not exist. Reads the files directly, because Kafka's
      * describeLogDirs fails in a chroot, whose mount table has no root entry.
@@ -164,10 +163,9 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("log.dirs", folder.path().toString());
         settings.put("controller.quorum.voters", NODE + "@127.0.0.1:" + controllerPort);
 
-        
         String controller = ",CONTROLLER://127.0.0.1:" + controllerPort;
-        settings.put("listeners", "CLIENT://127.0.0.1:" + port  + controller);
-        settings.put("advertised.listeners", "CLIENT://" + bootstrapServers() );
+        settings.put("listeners", "CLIENT://127.0.0.1:" + port + controller);
+        settings.put("advertised.listeners", "CLIENT://" + bootstrapServers());
         settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT");
         settings.put("inter.broker.listener.name", "CLIENT");
         settings.put("controller.listener.names", "CONTROLLER");

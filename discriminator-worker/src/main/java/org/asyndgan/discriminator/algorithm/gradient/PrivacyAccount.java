@@ -27,19 +27,4 @@ public interface PrivacyAccount {
 
     /** The total ε charged. */
     double spent();
-
-    /** An account without a ledger, for experiments that take no more steps than the noise was planned for. */
-    static PrivacyAccount planned(DpSgdSettings training, byte[] secret) {
-        record Planned(DpSgdSettings training, KeyedRandom keyedRandom, double spent) implements PrivacyAccount {
-
-            @Override
-            public boolean charge(InputHashChain history) {
-                return true;
-            }
-
-            @Override
-            public void requirePaid(InputHashChain history, long steps) {}
-        }
-        return new Planned(training, new KeyedRandom(secret), training.epsilon());
-    }
 }

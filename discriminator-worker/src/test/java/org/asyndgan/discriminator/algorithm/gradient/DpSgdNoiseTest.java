@@ -56,7 +56,7 @@ class DpSgdNoiseTest {
         assertIndependentStandardNormal(sample -> {
             byte[] secret = new byte[16];
             secret[0] = (byte) sample;
-            return half(PrivacyAccount.planned(TRAINING, secret), 0);
+            return half(new MemoryAccount(TRAINING, 1, secret), 0);
         });
     }
 

@@ -283,14 +283,6 @@ public final class MaskLibrary {
         return after(use.mask(), of(site).inUse, count(site)) - 1;
     }
 
-    /** Returns a view of the masks of these members, site by site. */
-    public List<LabelMap> all(List<SiteId> members) {
-        int[] inUse = members.stream()
-                .flatMapToInt(site -> Arrays.stream(of(site).inUse))
-                .toArray();
-        return new LazyList<>(inUse.length, index -> packed(inUse[index]).unpack());
-    }
-
     /** Returns a view of a member's masks in which each is a case of its own. */
     public List<SharedCase> singles(SiteId site) {
         int[] inUse = of(site).inUse;

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.PatientCount;
@@ -73,7 +74,7 @@ class DatasetPlanTest {
             SiteId sound = wrong.equals(MERCY) ? NORTH : MERCY;
             List<SharedMask> speckled = new LazyList<>(
                     10,
-                    i -> new SharedMask(
+                    i -> UnpaddedMasks.of(
                             wrong,
                             "m" + i,
                             LabelMap.generate(
@@ -110,7 +111,7 @@ class DatasetPlanTest {
     private static List<SharedMask> organs(SiteId site, int count, int lesions) {
         return new LazyList<>(count, i -> {
             double[] random = new Seed(i).random().doubles(5, -1, 1).toArray();
-            return new SharedMask(site, "m" + i, LabelMap.generate(64, 64, 3, p -> {
+            return UnpaddedMasks.of(site, "m" + i, LabelMap.generate(64, 64, 3, p -> {
                 int row = p / 64;
                 double y = (row - 32 + 6 * random[0]) / (17 + 3 * random[1]);
                 double x = (p % 64 - 32 + 6 * random[2]) / (11 + 2 * random[3]);
@@ -124,7 +125,7 @@ class DatasetPlanTest {
         int patients = Math.min(count, PatientMinimum.COUNT);
         return new LazyList<>(
                 count * depth,
-                i -> new SharedMask(
+                i -> UnpaddedMasks.of(
                         site,
                         "m" + i,
                         MASK,

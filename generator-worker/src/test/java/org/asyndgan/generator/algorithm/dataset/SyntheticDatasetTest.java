@@ -13,6 +13,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.Momentum;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.fixture.WatchedNetwork;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.CentralGeneratorTest;
@@ -28,7 +29,6 @@ import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
@@ -74,7 +74,7 @@ class SyntheticDatasetTest {
     @Test
     void mixesTheSitesByTheirSharesAndNotByTheirMasks() {
         promises.add(new FoldRecord.MemberChange(
-                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, Optional.empty(), 3));
+                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, Optional.empty(), 3, /* hasDenoiser= */ false));
 
         publishSamples(0);
 
@@ -84,7 +84,8 @@ class SyntheticDatasetTest {
     @ParameterizedTest
     @ValueSource(strings = {"SUSPENDED", "REVOKED"})
     void hasNeitherMasksNorStyleOfAnExcludedSite(FoldRecord.Status status) {
-        promises.add(new FoldRecord.MemberChange(MERCY, status, 3, CopyCheckStatus.OFF, Optional.empty(), 3));
+        promises.add(new FoldRecord.MemberChange(
+                MERCY, status, 3, CopyCheckStatus.OFF, Optional.empty(), 3, /* hasDenoiser= */ false));
 
         SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
 
@@ -109,19 +110,35 @@ class SyntheticDatasetTest {
                         Optional.empty(),
                         List.of(),
                         REVISION,
-                        MaskComparison.NONE));
+                        MaskComparison.NONE,
+                        /* denoisers= */ 0));
 
         promise(NORTH, weak);
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
-                        1, EQUAL_SHARES, 0, 0, weak, Optional.empty(), List.of(), REVISION, MaskComparison.NONE));
+                        1,
+                        EQUAL_SHARES,
+                        0,
+                        0,
+                        weak,
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE,
+                        /* denoisers= */ 0));
     }
 
     @Test
     void countsTheSitesByTheResultOfTheirCopyCheck() {
         promise(MERCY, Optional.empty());
         promises.add(new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
+                NORTH,
+                FoldRecord.Status.JOINED,
+                1,
+                CopyCheckStatus.NO_ALARM,
+                Optional.empty(),
+                1,
+                /* hasDenoiser= */ false));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
@@ -132,10 +149,17 @@ class SyntheticDatasetTest {
                         Optional.empty(),
                         List.of(),
                         REVISION,
-                        MaskComparison.NONE));
+                        MaskComparison.NONE,
+                        /* denoisers= */ 0));
 
         promises.add(new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, Optional.empty(), 1));
+                NORTH,
+                FoldRecord.Status.LEFT,
+                1,
+                CopyCheckStatus.ALARM,
+                Optional.empty(),
+                1,
+                /* hasDenoiser= */ false));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
@@ -146,7 +170,8 @@ class SyntheticDatasetTest {
                         Optional.empty(),
                         List.of(),
                         REVISION,
-                        MaskComparison.NONE));
+                        MaskComparison.NONE,
+                        /* denoisers= */ 0));
     }
 
     @Test
@@ -224,7 +249,7 @@ class SyntheticDatasetTest {
                 network,
                 new Momentum(network.parameters()),
                 initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
-        generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
+        generator.masks().add(UnpaddedMasks.of(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
         datasetOf(generator).samples(samples::addAll);
@@ -256,7 +281,7 @@ class SyntheticDatasetTest {
         for (int i = 0; i < 20; i++) {
             int k = 1 + i % 2;
             LabelMap mask = LabelMap.generate(16, 16, 3, p -> random.nextInt(5) == 0 ? k : 0);
-            generator.masks().add(new SharedMask(k == 1 ? MERCY : NORTH, "m" + i, mask), i / 2);
+            generator.masks().add(UnpaddedMasks.of(k == 1 ? MERCY : NORTH, "m" + i, mask), i / 2);
             run.image().symmetry().symmetries().forEach(flip -> real.add(flip.of(mask)));
         }
         generator.apply(CentralGeneratorTest.joining(MERCY, 10));
@@ -283,8 +308,8 @@ class SyntheticDatasetTest {
         List<PatientCount> counts = List.of(PatientCount.MANY, PatientCount.NONE);
         generator
                 .masks()
-                .add(new SharedMask(MERCY, "m", healthy, Optional.empty(), Set.of(), Optional.empty(), counts), 0);
-        generator.masks().add(new SharedMask(NORTH, "m", healthy.mapped(k -> 1)), 0);
+                .add(UnpaddedMasks.of(MERCY, "m", healthy, Optional.empty(), Set.of(), Optional.empty(), counts), 0);
+        generator.masks().add(UnpaddedMasks.of(NORTH, "m", healthy.mapped(k -> 1)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         generator.apply(CentralGeneratorTest.joining(NORTH, 1));
         assertThat(datasetOf(generator).warnings()).isEmpty();
@@ -303,7 +328,8 @@ class SyntheticDatasetTest {
     }
 
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
-        promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1));
+        promises.add(new FoldRecord.MemberChange(
+                site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1, /* hasDenoiser= */ false));
     }
 
     private List<List<SyntheticSample>> publishSamples(int count) {
@@ -318,7 +344,7 @@ class SyntheticDatasetTest {
         for (byte i = 0; i < 4; i++) {
             generator
                     .masks()
-                    .add(new SharedMask(i < 3 ? MERCY : NORTH, "m" + i, LabelMap.of(1, 1, 4, new byte[] {i})), i % 3);
+                    .add(UnpaddedMasks.of(i < 3 ? MERCY : NORTH, "m" + i, LabelMap.of(1, 1, 4, new byte[] {i})), i % 3);
         }
         generator.apply(CentralGeneratorTest.joining(MERCY, 3));
         generator.apply(CentralGeneratorTest.joining(NORTH, 1));

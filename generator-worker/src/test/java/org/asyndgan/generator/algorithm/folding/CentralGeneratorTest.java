@@ -12,6 +12,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.Momentum;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.fixture.WatchedNetwork;
 import org.asyndgan.generator.algorithm.Previews;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
@@ -28,7 +29,6 @@ import org.asyndgan.protocol.FoldRecord.MemberChange;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
@@ -100,7 +100,7 @@ public class CentralGeneratorTest {
     @Test
     void previewsNoMaskOfARevokedSiteAndKeepsTheOtherProbes() {
         SiteId north = new SiteId("north");
-        generator.masks().add(new SharedMask(north, "m", MASK), 0);
+        generator.masks().add(UnpaddedMasks.of(north, "m", MASK), 0);
         generator.apply(joining(north, 1));
         List<Preview> before = Previews.of(generator);
 
@@ -113,7 +113,7 @@ public class CentralGeneratorTest {
     void generatesTheDataSetInPassesOfAQuarterOfTheCheckedMemory() {
         SiteId north = new SiteId("north");
         for (int i = 0; i < 39; i++) {
-            generator.masks().add(new SharedMask(north, "m" + i, MASK), i);
+            generator.masks().add(UnpaddedMasks.of(north, "m" + i, MASK), i);
         }
         generator.apply(joining(north, 39));
 
@@ -149,7 +149,7 @@ public class CentralGeneratorTest {
 
     static CentralGenerator started(RunSettings run, Network network) {
         CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
-        generator.masks().add(new SharedMask(MERCY, "m", MASK), 0);
+        generator.masks().add(UnpaddedMasks.of(MERCY, "m", MASK), 0);
         generator.apply(joining(MERCY, 1, FIRST, SECOND));
         return generator;
     }
@@ -159,7 +159,8 @@ public class CentralGeneratorTest {
     }
 
     public static FoldStep changing(SiteId site, FoldRecord.Status status, int masks, BatchId... batches) {
-        var change = new MemberChange(site, status, masks, CopyCheckStatus.OFF, Optional.empty(), masks);
+        var change = new MemberChange(
+                site, status, masks, CopyCheckStatus.OFF, Optional.empty(), masks, /* hasDenoiser= */ false);
         var record = new FoldRecord(
                 GeneratorVersion.INITIAL, List.of(), List.of(), List.of(change), List.of(batches), Map.of(), 0);
         return new FoldStep(record, Map.of());

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.Momentum;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -23,7 +24,6 @@ import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.Rejection.Kind;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
@@ -66,8 +66,22 @@ class FoldPlannerTest {
         FoldRecord record = next().orElseThrow();
         assertThat(record.members())
                 .containsExactly(
-                        new MemberChange(MERCY, Status.JOINED, 1, CopyCheckStatus.OFF, Optional.empty(), 1),
-                        new MemberChange(ST_MARY, Status.JOINED, 3, CopyCheckStatus.OFF, Optional.empty(), 3));
+                        new MemberChange(
+                                MERCY,
+                                Status.JOINED,
+                                1,
+                                CopyCheckStatus.OFF,
+                                Optional.empty(),
+                                1,
+                                /* hasDenoiser= */ false),
+                        new MemberChange(
+                                ST_MARY,
+                                Status.JOINED,
+                                3,
+                                CopyCheckStatus.OFF,
+                                Optional.empty(),
+                                3,
+                                /* hasDenoiser= */ false));
         assertThat(record.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
     }
 
@@ -116,7 +130,7 @@ class FoldPlannerTest {
     @CsvSource({"NO_ALARM, ALARM, ALARM", "NO_ALARM, OFF, OFF", "OFF, ALARM, ALARM"})
     void remembersAnAlarmOrAGapOfTheCopyCheck(CopyCheckStatus usual, CopyCheckStatus once, CopyCheckStatus expected) {
         invite(SYNC, MERCY);
-        log.of(MERCY).masks.add(new SharedMask(MERCY, "m", LabelMap.of(1, 1, 2, new byte[] {1})));
+        log.of(MERCY).masks.add(UnpaddedMasks.of(MERCY, "m", LabelMap.of(1, 1, 2, new byte[] {1})));
         presentCopyCheck(usual);
         next();
         assertThat(generator.members().get(MERCY).copyCheck()).isEqualTo(usual);
@@ -129,7 +143,10 @@ class FoldPlannerTest {
     }
 
     private void presentCopyCheck(CopyCheckStatus status) {
-        log.of(MERCY).manifests.add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, status, Optional.empty()));
+        log.of(MERCY)
+                .manifests
+                .add(new SiteManifest(
+                        MERCY, "s", Participation.JOINED, 1, 1, status, Optional.empty(), /* hasDenoiser= */ false));
     }
 
     @Test
@@ -139,13 +156,22 @@ class FoldPlannerTest {
         join(MERCY);
         log.of(MERCY)
                 .manifests
-                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, CopyCheckStatus.OFF, privacy));
+                .add(new SiteManifest(
+                        MERCY,
+                        "s",
+                        Participation.JOINED,
+                        1,
+                        1,
+                        CopyCheckStatus.OFF,
+                        privacy,
+                        /* hasDenoiser= */ false));
         next();
 
         presentStateOnly(MERCY, ParticipationState.FAILED);
 
         assertThat(next().orElseThrow().members())
-                .containsExactly(new MemberChange(MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, privacy, 1));
+                .containsExactly(new MemberChange(
+                        MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, privacy, 1, /* hasDenoiser= */ false));
     }
 
     @Test
@@ -393,7 +419,7 @@ class FoldPlannerTest {
             // 200,000 masks of 512 x 512 have as many pixels as 12,500 of 2048 x 2048.
             invite(SYNC.with("image.size", 2048), MERCY);
             for (int i = 0; i < 13_000; i++) {
-                log.of(MERCY).masks.add(new SharedMask(MERCY, "m" + i, LabelMap.of(1, 1, 2, new byte[1])));
+                log.of(MERCY).masks.add(UnpaddedMasks.of(MERCY, "m" + i, LabelMap.of(1, 1, 2, new byte[1])));
             }
 
             assertThat(next()).isEmpty();
@@ -406,7 +432,14 @@ class FoldPlannerTest {
         @Test
         void thatClaimsMoreImagesThanMasks() {
             assertThatThrownBy(() -> new SiteManifest(
-                            MERCY, "s", Participation.JOINED, 9, 8, CopyCheckStatus.OFF, Optional.empty()))
+                            MERCY,
+                            "s",
+                            Participation.JOINED,
+                            9,
+                            8,
+                            CopyCheckStatus.OFF,
+                            Optional.empty(),
+                            /* hasDenoiser= */ false))
                     .hasMessageContainingAll("mercy", "9 images", "8 masks");
         }
     }
@@ -426,7 +459,7 @@ class FoldPlannerTest {
 
     void join(SiteId site) {
         for (int i = 0; i < IMAGES.get(site); i++) {
-            log.of(site).masks.add(new SharedMask(site, "m" + i, LabelMap.of(1, 1, 2, new byte[] {1})));
+            log.of(site).masks.add(UnpaddedMasks.of(site, "m" + i, LabelMap.of(1, 1, 2, new byte[] {1})));
         }
         present(site, ParticipationState.JOINED);
     }
@@ -442,7 +475,8 @@ class FoldPlannerTest {
                         images,
                         images,
                         CopyCheckStatus.OFF,
-                        Optional.empty()));
+                        Optional.empty(),
+                        /* hasDenoiser= */ false));
     }
 
     void presentStateOnly(SiteId site, ParticipationState state) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.fixture.LinearNetwork;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.generator.algorithm.image.SiteCode;
 import org.asyndgan.imaging.image.LabelMap;
@@ -19,7 +20,7 @@ class SiteCodeTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId NORTH = new SiteId("north");
-    private static final SharedMask MASK = new SharedMask(MERCY, "a", LabelMap.of(2, 2, 2, new byte[] {0, 1, 1, 0}));
+    private static final SharedMask MASK = UnpaddedMasks.of(MERCY, "a", LabelMap.of(2, 2, 2, new byte[] {0, 1, 1, 0}));
 
     @Test
     void appendsTheMaskMultipliedByEachCodeElement() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.asyndgan.base.Seed;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
@@ -52,9 +53,9 @@ class MaskLibraryTest {
         for (int i = 0; i < 600; i++) {
             // Ids repeat, have up to 200 characters as on the wire, and need not be valid Unicode.
             int id = random.nextInt(300);
-            shared.add(new SharedMask(MERCY, id + "\ud800".repeat(id % 198), noise(8, i)));
+            shared.add(UnpaddedMasks.of(MERCY, id + "\ud800".repeat(id % 198), noise(8, i)));
             library.add(shared.get(i), 2L * i);
-            library.add(new SharedMask(new SiteId("north"), "other", noise(8, -i)), i);
+            library.add(UnpaddedMasks.of(new SiteId("north"), "other", noise(8, -i)), i);
             library.add(shared.get(i / 2), 2L * (i / 2));
         }
 
@@ -131,7 +132,7 @@ class MaskLibraryTest {
             MaskLibrary library = new MaskLibrary(RUN.with("image.size", 256));
             library.storeIn(Path.of(arguments[0]));
             for (int i = 0; i < 100 * masks; i++) {
-                library.add(new SharedMask(new SiteId("s" + i % 100), "%0200d".formatted(i), noise(256, i)), i / 100);
+                library.add(UnpaddedMasks.of(new SiteId("s" + i % 100), "%0200d".formatted(i), noise(256, i)), i / 100);
             }
             for (int i = 0; i < 100; i++) {
                 SiteId site = new SiteId("s" + i);

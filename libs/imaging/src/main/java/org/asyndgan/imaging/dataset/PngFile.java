@@ -84,11 +84,14 @@ public final class PngFile {
     }
 
     /** Encodes in memory, because ImageIO does not report a full or read-only disk. */
-    private static byte[] encoded(BufferedImage image) throws IOException {
-        ImageIO.setUseCache(false);
-        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-        ImageIO.write(image, "png", encoded);
-        return encoded.toByteArray();
+    public static byte[] encoded(BufferedImage image) {
+        try (ByteArrayOutputStream png = new ByteArrayOutputStream()) {
+            ImageIO.setUseCache(false);
+            ImageIO.write(image, "png", png);
+            return png.toByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot encode a PNG in memory", e);
+        }
     }
 
     private static UncheckedIOException notWritten(Path file, IOException e) {

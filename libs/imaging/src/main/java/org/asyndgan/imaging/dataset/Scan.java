@@ -21,12 +21,10 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
-import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BlankPicture;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.PercentileWindow;
@@ -373,20 +371,6 @@ public final class Scan {
             slice.put(suggested.get(c).name(), own.get(c).normalized(z, suggested.get(c)));
         }
         return slice;
-    }
-
-    /** Returns the slices at the run's scale, without padding, with masks of only the background and the body. */
-    public List<TrainingSample> withBodyMasks(DatasetSettings run) {
-        Resize size = scaled(run);
-        IntFunction<FloatTensor> images = normalized(run, size);
-        ScanBody body = new ScanBody(this);
-        List<TrainingSample> samples = new ArrayList<>();
-        for (int z = 0; z < slices(); z++) {
-            BinaryImage inside = body.slice(z).resized(size);
-            LabelMap mask = LabelMap.generate(size.height(), size.width(), 2, p -> inside.at(p) ? BodyMask.BODY : 0);
-            samples.add(new TrainingSample(images.apply(z), mask));
-        }
-        return samples;
     }
 
     /** The approximate fraction of a volume that lies inside the body; 0 for a picture. */

@@ -133,17 +133,6 @@ public final class SiteDataset {
                 name, settings, Set.of(), BodyCoverage.NONE, split -> split == Split.TRAIN ? cases : List.of());
     }
 
-    /**
-     * Pools several sites into one, as the centralised baseline of an experiment.
-     *
-     * @param sites one or more sites, all loaded with the same classes and settings
-     */
-    public static SiteDataset pooled(String name, List<SiteDataset> sites) {
-        return new SiteDataset(name, sites.get(0).settings, Set.of(), BodyCoverage.NONE, split -> sites.stream()
-                .flatMap(site -> site.cases.get(split).stream().map(image -> image.pooledFrom(site.site)))
-                .toList());
-    }
-
     /** Returns the same images with an empty body class in their masks, if the run has that class. */
     public SiteDataset withoutBody() {
         return settings.body() ? relabelled(mask -> BodyMask.withheld(BodyMask.removed(mask))) : this;
@@ -244,10 +233,6 @@ public final class SiteDataset {
         return FloatTensor.adopt(values, images.shape());
     }
 
-    public boolean hasChannel(int channel) {
-        return !missingChannels.contains(channel);
-    }
-
     /** Whether both data sets read the same training images from the same entries of a {@link CaseCache}. */
     public boolean hasSameImagesAs(SiteDataset other) {
         return train.equals(other.train);
@@ -338,14 +323,6 @@ public final class SiteDataset {
     public List<String> casePatients(Split split, double sliceSpacing) {
         return grouped(split, sliceSpacing).stream()
                 .map(slices -> slices.get(0).source().group())
-                .toList();
-    }
-
-    /** Views of the same cases as {@link #caseMasks}, with their images. */
-    public List<List<TrainingSample>> caseSamples(Split split, double sliceSpacing) {
-        return grouped(split, sliceSpacing).stream()
-                .<List<TrainingSample>>map(slices ->
-                        new LazyList<>(slices.size(), z -> slices.get(z).sample(centre(slices.get(z)))))
                 .toList();
     }
 

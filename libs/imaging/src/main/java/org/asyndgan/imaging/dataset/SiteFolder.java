@@ -111,6 +111,10 @@ public record SiteFolder(
                 .collect(Collectors.toSet()));
     }
 
+    public SiteFolder withCases(List<CaseFiles> others) {
+        return new SiteFolder(name, others, labelMapping, description, skipped);
+    }
+
     public SiteFolder named(String other) {
         return new SiteFolder(other, cases, labelMapping, description, skipped);
     }
@@ -135,14 +139,14 @@ public record SiteFolder(
                 .map(files ->
                         files.split() == Split.TRAIN && tested.contains(files.group()) ? files.with(Split.TEST) : files)
                 .toList();
-        return new SiteFolder(name, left, labelMapping, description, skipped);
+        return withCases(left);
     }
 
     /** Returns the site with only the cases of these splits. */
     public SiteFolder only(Set<Split> splits) {
         List<CaseFiles> left =
                 cases.stream().filter(files -> splits.contains(files.split())).toList();
-        return new SiteFolder(name, left, labelMapping, description, skipped);
+        return withCases(left);
     }
 
     /** Class names by mapped label value; empty if there are none. */

@@ -137,16 +137,6 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         return kept;
     }
 
-    /** File names are local to a site, so a group without a patient id must stay apart from its namesakes in a pool. */
-    WorkingCase pooledFrom(String site) {
-        if (!source.patient.isEmpty() || source.group.isEmpty()) {
-            return this;
-        }
-        var apart =
-                new Source(source.name, "", site + "/" + source.group, source.slice, source.rank, source.sliceSpacing);
-        return new WorkingCase(storage, layout, classes, apart);
-    }
-
     /** Returns the same image with other labels. The change must treat all pixels of a class alike. */
     WorkingCase relabelled(UnaryOperator<LabelMap> change) {
         return new WorkingCase(storage, layout, change.apply(classes), source);

@@ -19,11 +19,6 @@ public final class BodyMask {
 
     private BodyMask() {}
 
-    /** Whether a mask with the body class has any pixel of it. */
-    public static boolean hasBody(LabelMap mask) {
-        return mask.histogram()[BODY] > 0;
-    }
-
     /** Adds a {@linkplain BodyOutline body} to a mask of the same size. */
     public static LabelMap added(LabelMap labels, BinaryImage body) {
         return shifted(labels, body::at);

@@ -20,7 +20,6 @@ public record PercentileWindow(float low, float high, float floor, float backgro
     private static final double HIGH = 0.995;
     private static final double OF_EDGE = 0.5;
     private static final double BLACK = 0.02;
-    private static final int CEILING = 65535;
 
     /** Computes the window of slices, each [channels · height · width] with NaN for missing values. */
     public static PercentileWindow of(int height, int width, float[]... slices) {
@@ -89,14 +88,5 @@ public record PercentileWindow(float low, float high, float floor, float backgro
     private static float quantile(float[] sorted, int from, double part) {
         double at = part * (sorted.length - 1 - from);
         return sorted[from + (int) (part < OF_EDGE ? Math.floor(at) : Math.ceil(at))];
-    }
-
-    /** Maps a value to a grey level in 0 … 65535. Non-finite values map to 0. */
-    public int level(float value) {
-        if (!Float.isFinite(value)) {
-            return 0;
-        }
-        double unit = ((double) value - low) / ((double) high - low);
-        return (int) Math.round(CEILING * Math.max(0, Math.min(1, unit)));
     }
 }

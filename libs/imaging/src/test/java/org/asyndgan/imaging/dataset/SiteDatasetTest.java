@@ -86,8 +86,6 @@ class SiteDatasetTest {
             assertThat(site.testSamples()).hasSize(2);
             // Two windows of 8 x 8 cover an image of 8 x 12.
             assertThat(site.validationSamples()).hasSize(4);
-            assertThat(SiteDataset.pooled("both", List.of(site, site)).validationSamples())
-                    .hasSize(8);
         }
 
         @Test

@@ -20,8 +20,6 @@ class PercentileWindowTest {
 
         // 0.005 · 1000 and 0.995 · 1000
         assertThat(new float[] {window.low(), window.high()}).containsExactly(5, 995);
-        assertThat(new int[] {window.level(0), window.level(5), window.level(500), window.level(2000)})
-                .containsExactly(0, 0, 32768, 65535);
     }
 
     @Test
@@ -36,8 +34,6 @@ class PercentileWindowTest {
         PercentileWindow window = PercentileWindow.of(1, masked.length, masked);
 
         assertThat(new float[] {window.low(), window.high()}).containsExactly(5, 995);
-        assertThat(window.level(Float.NaN)).isZero();
-        assertThat(window.level(Float.POSITIVE_INFINITY)).isZero();
     }
 
     @Test
@@ -50,7 +46,6 @@ class PercentileWindowTest {
         // 0.005 · 399 = 1.995, down to the value of place 1; 0.995 · 399 = 397.005, up to that of place 398
         assertThat(new float[] {window.low(), window.high(), window.background()})
                 .containsExactly(101, 498, -9000);
-        assertThat(window.level(-9000)).isZero();
     }
 
     @Test
@@ -64,7 +59,6 @@ class PercentileWindowTest {
 
         // Half of the phantom is 50, the lowest foreground value, which would become as black as the background
         assertThat(new float[] {window.low(), window.high()}).containsExactly(0, 100);
-        assertThat(window.level(50)).isEqualTo(32768);
     }
 
     @Test

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.kafka.SharedStack;
+import org.asyndgan.kafka.link.TestRun;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class OtherLanguageIT {
         String value;
         try (var registry = new SchemaRegistry(SharedStack.registry())) {
             registry.register();
-            var mask = new SharedMask(mercy, "m-1", LabelMap.adopt(64, 64, 2, labels));
+            var mask = TestRun.mask(mercy, "m-1", LabelMap.adopt(64, 64, 2, labels));
             value = Base64.getEncoder()
                     .encodeToString(registry.write(new Topics("f", RunSettings.DEFAULT).masks(mercy), mask));
         }

@@ -26,6 +26,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.SharedStack;
+import org.asyndgan.kafka.link.TestRun;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EightBitGradient;
@@ -115,7 +116,7 @@ class RoundTripIT {
 
     @Property(tries = 100)
     void masks(@ForAll("labels") LabelMap labels, @ForAll("ids") String id) {
-        SharedMask mask = new SharedMask(MERCY, id, labels);
+        SharedMask mask = TestRun.mask(MERCY, id, labels);
 
         assertRoundTrips(topics.masks(MERCY), mask);
         assertRoundTrips(
@@ -387,7 +388,9 @@ class RoundTripIT {
                                                 new MaskComparison.Summary(0.9, 3, 80, 5.5),
                                                 true,
                                                 1.07)),
-                                        true))));
+                                        true),
+                                /* denoisers= */ 0),
+                        FieldOfView.whole(labels.height(), labels.width())));
     }
 
     @Provide

@@ -29,6 +29,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.RegistrySettings;
 import org.asyndgan.kafka.SharedStack;
+import org.asyndgan.kafka.link.TestRun;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -49,7 +50,7 @@ class SchemaRegistryIT {
     private static final SiteId MERCY = new SiteId("mercy");
     private static final Topics TOPICS = new Topics("f", RunSettings.DEFAULT.with("image.size", 16));
     private static final Topic<SharedMask> MASKS = TOPICS.masks(MERCY);
-    private static final SharedMask MASK = new SharedMask(MERCY, "m-1", LabelMap.adopt(16, 16, 2, new byte[256]));
+    private static final SharedMask MASK = TestRun.mask(MERCY, "m-1", LabelMap.adopt(16, 16, 2, new byte[256]));
 
     private SchemaRegistry registry;
     private CachedSchemaRegistryClient client;
@@ -122,7 +123,7 @@ class SchemaRegistryIT {
     @Test
     void refusesAMaskLargerThanTheRunsBeforeItParsesIt() {
         registry.register();
-        var large = new SharedMask(MERCY, "m", LabelMap.adopt(512, 512, 2, new byte[512 * 512]));
+        var large = TestRun.mask(MERCY, "m", LabelMap.adopt(512, 512, 2, new byte[512 * 512]));
         byte[] bytes = registry.write(new Topics("f", TOPICS.run().with("image.size", 512)).masks(MERCY), large);
 
         // 16 x 16 labels, as many marks for unknown pixels, and 4096 bytes for the rest.

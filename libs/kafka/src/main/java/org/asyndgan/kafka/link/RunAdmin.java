@@ -73,19 +73,19 @@ public final class RunAdmin {
         if (isRevoked) {
             write(link, topic, site);
         } else {
-            send(link, topic, new ProducerRecord<>(topic.name(), site.slug(), null));
+            send(link, topic, Stream.of(new ProducerRecord<>(topic.name(), site.slug(), null)));
         }
     }
 
     private static <T> void write(LinkSettings link, Topic<T> topic, T value) {
         try (var registry = new SchemaRegistry(link.registry())) {
-            send(link, topic, registry.record(topic, value));
+            send(link, topic, Stream.of(registry.record(topic, value)));
         }
     }
 
-    private static void send(LinkSettings link, Topic<?> topic, ProducerRecord<String, byte[]> record) {
+    static void send(LinkSettings link, Topic<?> topic, Stream<ProducerRecord<String, byte[]>> records) {
         try (var writer = new LogWriter(link.broker(), topic.name(), topic.maxBytes())) {
-            writer.write(Stream.of(record));
+            writer.write(records);
         }
     }
 }

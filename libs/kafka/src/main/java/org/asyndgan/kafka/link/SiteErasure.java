@@ -18,7 +18,6 @@ import org.asyndgan.kafka.codec.Topic;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.LogReader;
-import org.asyndgan.kafka.log.LogWriter;
 import org.asyndgan.kafka.log.TopicProvisioner;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunSettings;
@@ -135,7 +134,7 @@ public final class SiteErasure implements AutoCloseable {
     /** Records for good that the site is erased from this run, so that no generator creates its topics again. */
     public void mark(SiteId site) {
         byte[] value = registry.record(revoked, site).value();
-        write(revoked, Stream.of(new ProducerRecord<>(revoked.name(), keyOf(site), value)));
+        RunAdmin.send(link, revoked, Stream.of(new ProducerRecord<>(revoked.name(), keyOf(site), value)));
     }
 
     /** Deletes the site's own topics, and its previews and dead letters in the centre's. No generator may be writing. */
@@ -160,7 +159,7 @@ public final class SiteErasure implements AutoCloseable {
                     .filter(letter -> !letter.site().equals(Optional.of(site)))
                     .ifPresent(letter -> others.add(registry.record(topics.dead(), letter))));
             empty(topics.dead());
-            write(topics.dead(), others.stream());
+            RunAdmin.send(link, topics.dead(), others.stream());
         }
     }
 
@@ -190,12 +189,6 @@ public final class SiteErasure implements AutoCloseable {
         try (TopicProvisioner provisioner = new TopicProvisioner(link.broker())) {
             provisioner.delete(List.of(topic));
             provisioner.provision(List.of(topic));
-        }
-    }
-
-    private void write(Topic<?> topic, Stream<ProducerRecord<String, byte[]>> records) {
-        try (LogWriter writer = new LogWriter(link.broker(), topic.name(), topic.maxBytes())) {
-            writer.write(records);
         }
     }
 

@@ -1,14 +1,11 @@
 package org.asyndgan.runtime.page;
 
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.Stream;
-import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
@@ -83,12 +80,6 @@ public enum Drawing {
                 image.setRGB(tile * width + p % width, p / width, argbAt.applyAsInt(tile, p));
             }
         }
-        try (ByteArrayOutputStream png = new ByteArrayOutputStream()) {
-            ImageIO.setUseCache(false);
-            ImageIO.write(image, "png", png);
-            return png.toByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot encode a PNG in memory", e);
-        }
+        return PngFile.encoded(image);
     }
 }

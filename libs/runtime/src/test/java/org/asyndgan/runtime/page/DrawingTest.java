@@ -6,7 +6,6 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
@@ -33,7 +32,6 @@ class DrawingTest {
         int orange = 0xFFE69F00;
         assertThat(row(Drawing.OVERLAY.png(labels, image, run))).containsExactly(0, orange, 0, orange, 0, orange);
         assertThat(row(Drawing.MASK.png(labels, image, run))).containsExactly(0xFF000000, orange);
-        
     }
 
     private static int[] row(byte[] png) throws IOException {

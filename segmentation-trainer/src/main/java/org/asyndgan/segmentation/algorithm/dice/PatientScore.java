@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.algorithm.dice;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,13 +51,6 @@ public record PatientScore(Map<String, Result> targets, int classes) {
     /** Whether any class is annotated. */
     public boolean hasGroundTruth() {
         return ofClasses().stream().anyMatch(Result::hasGroundTruth);
-    }
-
-    /** Keeps only the named classes. */
-    public PatientScore only(Collection<String> names) {
-        Map<String, Result> chosen = new LinkedHashMap<>(targets);
-        chosen.keySet().retainAll(names);
-        return new PatientScore(chosen, chosen.size());
     }
 
     /** The result for one class or region. */

@@ -35,18 +35,14 @@ public final class SegmentationScorer {
     }
 
     /**
-     * Compares the prediction for one picture or volume with its ground truth.
+     * Compares the prediction for one picture or volume with its ground truth, where that is annotated. A case with
+     * unknown pixels has no HD95, because part of the true surface is unknown.
      *
      * @param truth shape [slices · height, width]
      * @param slices 1 for a picture
      * @param spacing the distances between slices, rows and columns in millimetres; {1, 1, 1} for a picture
      * @throws IllegalArgumentException if the maps differ in size, or their rows do not divide into the slices
      */
-    public void add(String patient, LabelMap truth, LabelMap prediction, int slices, double[] spacing) {
-        add(patient, truth, Unlabelled.NONE, prediction, slices, spacing);
-    }
-
-    /** Scores only what is annotated. A case with unknown pixels has no HD95, because part of the true surface is unknown. */
     public void add(
             String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction, int slices, double[] spacing) {
         int width = truth.width();

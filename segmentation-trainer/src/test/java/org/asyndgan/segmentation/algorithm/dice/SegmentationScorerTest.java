@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Unlabelled;
 import org.junit.jupiter.api.Test;
 
 class SegmentationScorerTest {
@@ -106,7 +107,7 @@ class SegmentationScorerTest {
     void averagesPatientsOfSeveralScorers() {
         SegmentationScorer other = scorer();
         add(Masks.labels(2, "11.."), Masks.labels(2, "11.."));
-        other.add("other", Masks.labels(2, "11.."), Masks.labels(2, "..11"), 1, UNIT);
+        other.add("other", Masks.labels(2, "11.."), Unlabelled.NONE, Masks.labels(2, "..11"), 1, UNIT);
 
         SegmentationScore both = PatientScore.mean(
                 List.of(scorer.patients().get(0), other.patients().get(0)));
@@ -129,9 +130,9 @@ class SegmentationScorerTest {
 
     @Test
     void poolsThePixelsOfAPatientAndAveragesTheDistances() {
-        scorer.add("a", Masks.labels(2, "111."), Masks.labels(2, "111."), 1, UNIT);
-        scorer.add("a", Masks.labels(2, "1..."), Masks.labels(2, "..1."), 1, UNIT);
-        scorer.add("b", Masks.labels(2, "1..."), Masks.labels(2, "1..."), 1, UNIT);
+        scorer.add("a", Masks.labels(2, "111."), Unlabelled.NONE, Masks.labels(2, "111."), 1, UNIT);
+        scorer.add("a", Masks.labels(2, "1..."), Unlabelled.NONE, Masks.labels(2, "..1."), 1, UNIT);
+        scorer.add("b", Masks.labels(2, "1..."), Unlabelled.NONE, Masks.labels(2, "1..."), 1, UNIT);
 
         // Patient a: TP 3, FP 1, FN 1, so Dice 3/4; distances 0 and 2. Patient b is exact.
         assertThat(score().patients()).isEqualTo(2);
@@ -153,6 +154,7 @@ class SegmentationScorerTest {
         scorer.add(
                 "a",
                 Masks.labels(3, "1..", "...", "..2", "...", "...", "..."),
+                Unlabelled.NONE,
                 Masks.labels(3, "...", "...", "...", "...", "...", "..1"),
                 2,
                 spacing);
@@ -171,7 +173,7 @@ class SegmentationScorerTest {
     }
 
     private void add(LabelMap truth, LabelMap prediction) {
-        scorer.add("patient " + patients++, truth, prediction, 1, UNIT);
+        scorer.add("patient " + patients++, truth, Unlabelled.NONE, prediction, 1, UNIT);
     }
 
     private SegmentationScore score() {

@@ -1,9 +1,9 @@
 package org.asyndgan.cli.attack;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.asyndgan.segmentation.evaluation.Estimate;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
@@ -12,12 +12,7 @@ import org.asyndgan.segmentation.evaluation.TextTable;
  * @param controlAuc the AUC for separating one half of the members from the other; an attack must exceed it
  */
 public record Attack(
-        String name,
-        Roc.Estimate auc,
-        Roc.Estimate truePositivesAt1Percent,
-        Roc.Estimate controlAuc,
-        int members,
-        int others) {
+        String name, Estimate auc, Estimate truePositivesAt1Percent, Estimate controlAuc, int members, int others) {
 
     /** Evaluates an attack whose {@code score} is higher for likely members. */
     static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
@@ -37,15 +32,11 @@ public record Attack(
         List<List<String>> rows = attacks.stream()
                 .map(attack -> List.of(
                         attack.name(),
-                        text(attack.auc()),
-                        text(attack.truePositivesAt1Percent()),
-                        text(attack.controlAuc()),
+                        attack.auc().text(3),
+                        attack.truePositivesAt1Percent().text(3),
+                        attack.controlAuc().text(3),
                         attack.members() + ", " + attack.others()))
                 .toList();
         return new TextTable(List.of("attack", "AUC", "TPR at 1 % FPR", "control AUC", "members, non-members"), rows);
-    }
-
-    private static String text(Roc.Estimate estimate) {
-        return String.format(Locale.ROOT, "%.3f (%.3f to %.3f)", estimate.value(), estimate.low(), estimate.high());
     }
 }

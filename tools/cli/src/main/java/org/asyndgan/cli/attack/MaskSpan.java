@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.linear.ArrayRealVector;
+import org.apache.commons.math3.linear.RealVector;
 import org.asyndgan.base.EvenlySpaced;
 
 /**
@@ -26,7 +27,7 @@ final class MaskSpan {
     private final int length;
     private final int[] cells;
     private final double[] mean;
-    private final List<double[]> basis = new ArrayList<>();
+    private final List<RealVector> basis = new ArrayList<>();
 
     /** Builds an orthonormal basis by Gram-Schmidt, from one or more sketches. */
     MaskSpan(List<MaskSketch> published) {
@@ -47,19 +48,19 @@ final class MaskSpan {
                 .mapToDouble(cell -> (double) sums[cell] / maps.size())
                 .toArray();
         for (byte[] map : maps) {
-            double[] rest = unexplained(deviation(map));
-            double norm = Math.sqrt(dot(rest, rest));
+            RealVector rest = unexplained(deviation(map));
+            double norm = rest.getNorm();
             if (norm > 1e-3) {
-                basis.add(DoubleStream.of(rest).map(value -> value / norm).toArray());
+                basis.add(rest.mapDivide(norm));
             }
         }
     }
 
     /** The share of a mask's squared deviation from the mean that lies in the span, 0 … 1. */
     double explained(MaskSketch mask) {
-        double[] deviation = deviation(distances(mask));
-        double[] rest = unexplained(deviation);
-        return 1 - dot(rest, rest) / Math.max(1e-9, dot(deviation, deviation));
+        RealVector deviation = deviation(distances(mask));
+        RealVector rest = unexplained(deviation);
+        return 1 - rest.dotProduct(rest) / Math.max(1e-9, deviation.dotProduct(deviation));
     }
 
     /** The data set's masks are flipped at random, so each is first turned like the reference. */
@@ -69,28 +70,17 @@ final class MaskSpan {
         return turned.signedDistances(length, NEAR + 1);
     }
 
-    private double[] deviation(byte[] map) {
-        return IntStream.range(0, cells.length)
+    private RealVector deviation(byte[] map) {
+        return new ArrayRealVector(IntStream.range(0, cells.length)
                 .mapToDouble(i -> map[cells[i]] - mean[i])
-                .toArray();
+                .toArray());
     }
 
-    private double[] unexplained(double[] vector) {
-        double[] rest = vector.clone();
-        for (double[] direction : basis) {
-            double share = dot(rest, direction);
-            for (int i = 0; i < rest.length; i++) {
-                rest[i] -= share * direction[i];
-            }
+    private RealVector unexplained(RealVector vector) {
+        RealVector rest = vector.copy();
+        for (RealVector direction : basis) {
+            rest.combineToSelf(1, -rest.dotProduct(direction), direction);
         }
         return rest;
-    }
-
-    private static double dot(double[] one, double[] other) {
-        double sum = 0;
-        for (int i = 0; i < one.length; i++) {
-            sum += one[i] * other[i];
-        }
-        return sum;
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.cli.attack;
 import java.util.Arrays;
 import org.apache.commons.math3.distribution.BetaDistribution;
 import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.segmentation.evaluation.Estimate;
 
 /**
  * The ROC curve of a membership attack: a score above the threshold predicts a member.
@@ -67,7 +68,4 @@ public final class Roc {
                         : new BetaDistribution(found + 1.0, (double) members.length - found)
                                 .inverseCumulativeProbability(1 - TAIL));
     }
-
-    /** A value with its 95 % confidence interval. */
-    public record Estimate(double value, double low, double high) {}
 }

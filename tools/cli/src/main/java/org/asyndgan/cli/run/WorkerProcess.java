@@ -4,13 +4,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.runtime.StopSignal;
-import org.asyndgan.runtime.Worker;
 
 /** A worker's child process and its log file. */
 public final class WorkerProcess {
@@ -55,25 +53,13 @@ public final class WorkerProcess {
         }
     }
 
-    /** Returns the last log line if the worker reported its own failure, otherwise the last error line. */
+    /** Returns the last log line, in which a worker reports its failure. */
     private String failureMessage() {
         List<String> lines = log.lines();
         String last = lines.isEmpty() ? EMPTY_LOG : lines.get(lines.size() - 1);
-        if (process.exitValue() != Worker.FAILED) {
-            last = lines.stream()
-                    .filter(WorkerProcess::isError)
-                    .reduce((earlier, later) -> later)
-                    .orElse(last);
-        }
+
         String message = last.strip();
         return message.endsWith(".") || message.endsWith(")") ? message : message + ".";
-    }
-
-    private static boolean isError(String line) {
-        String upper = line.toUpperCase(Locale.ROOT);
-        return upper.contains(" ERROR ")
-                || line.startsWith("Exception in thread")
-                || upper.contains("OUTOFMEMORYERROR");
     }
 
     public long pid() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.apache.commons.math3.special.Erf;
+import org.asyndgan.segmentation.evaluation.Estimate;
 import org.junit.jupiter.api.Test;
 
 class RocTest {
@@ -21,7 +22,7 @@ class RocTest {
     /** Placements of members 2/3, 1.5/3, 1 and of others 0, 0.5/3, 2/3: variances 0.0648 and 0.1204, each over 3. */
     @Test
     void intervalIsDeLongs() {
-        Roc.Estimate auc = new Roc(new double[] {3, 2, 5}, new double[] {1, 2, 4}).auc();
+        Estimate auc = new Roc(new double[] {3, 2, 5}, new double[] {1, 2, 4}).auc();
 
         assertThat((auc.value() - auc.low()) / 1.959964).isCloseTo(Math.sqrt((0.064815 + 0.120370) / 3), within(1e-4));
         assertThat(auc.high()).isEqualTo(1);
@@ -36,7 +37,7 @@ class RocTest {
         double[] members = {98.5, 99.5, 100, 3};
 
         // One false alarm is allowed: above 98.
-        Roc.Estimate found = new Roc(members, others).truePositives(0.01);
+        Estimate found = new Roc(members, others).truePositives(0.01);
         assertThat(found.value()).isEqualTo(0.75);
         // Clopper and Pearson for 3 of 4: 0.1941 to 0.9937.
         assertThat(found.low()).isCloseTo(0.1941, within(1e-4));
@@ -53,7 +54,7 @@ class RocTest {
         double truth = 0.5 * (1 + Erf.erf(0.5));
         int held = 0;
         for (int trial = 0; trial < 400; trial++) {
-            Roc.Estimate auc = new Roc(sample(random, 1), sample(random, 0)).auc();
+            Estimate auc = new Roc(sample(random, 1), sample(random, 0)).auc();
             held += auc.low() <= truth && truth <= auc.high() ? 1 : 0;
         }
         assertThat(held).isBetween(362, 398);

@@ -242,7 +242,8 @@ class SyntheticFolderTest {
                 Optional.empty(),
                 List.of(),
                 0,
-                MaskComparison.NONE);
+                MaskComparison.NONE,
+                /* denoisers= */ 0);
 
         assertThat(card(origin))
                 .contains(reported, "No site has checked the images")
@@ -261,7 +262,8 @@ class SyntheticFolderTest {
                 Optional.empty(),
                 withdrawals,
                 0,
-                MaskComparison.NONE);
+                MaskComparison.NONE,
+                /* denoisers= */ 0);
 
         assertThat(card(origin))
                 .containsPattern("withdrew.*until step 400")
@@ -289,7 +291,8 @@ class SyntheticFolderTest {
                 Optional.empty(),
                 List.of(),
                 0,
-                MaskComparison.NONE));
+                MaskComparison.NONE,
+                /* denoisers= */ 0));
 
         assertThat(card)
                 .contains("may still tell that it was used", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
@@ -310,7 +313,8 @@ class SyntheticFolderTest {
                 Optional.of(initial),
                 List.of(),
                 0,
-                MaskComparison.NONE));
+                MaskComparison.NONE,
+                /* denoisers= */ 0));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -342,7 +346,8 @@ class SyntheticFolderTest {
                 Optional.of(initial),
                 List.of(),
                 0,
-                MaskComparison.NONE);
+                MaskComparison.NONE,
+                /* denoisers= */ 0);
         return card(origin);
     }
 

@@ -32,7 +32,8 @@ public final class TestSamples {
             Optional.empty(),
             List.of(),
             0,
-            MaskComparison.NONE);
+            MaskComparison.NONE,
+            /* denoisers= */ 0);
 
     private TestSamples() {}
 

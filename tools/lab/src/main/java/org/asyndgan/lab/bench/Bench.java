@@ -49,7 +49,7 @@ public final class Bench implements Runnable {
             mixinStandardHelpOptions = true,
             description =
                     "Measures the gradients applied per second, for the same training in one process and through Kafka.",
-            footer = "  ./asyndgan bench pipeline -p networks=DEMO -p sites=1")
+            footer = "  ./asyndgan bench pipeline -p sites=1")
     void pipeline(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
             throws IOException {
         measure(PipelineBenchmark.class, options);

@@ -35,20 +35,8 @@ public class PipelineBenchmark {
     private static final int SIDE = 64;
     private static final int CASES = 20;
 
-    @Param
-    public Networks networks;
-
     @Param({"1", "4"})
     public int sites;
-
-    /** Sizes of networks and batches. */
-    public enum Networks {
-        /** The networks and batch size of {@code asyndgan demo}, on greyscale images. */
-        DEMO,
-
-        /** The sizes of {@link Setting#A}. */
-        A
-    }
 
     @Benchmark
     public void oneProcess(OneProcess training) {
@@ -60,20 +48,13 @@ public class PipelineBenchmark {
         training.fold();
     }
 
-    /** Returns the settings of a run that lasts longer than any measurement, and whose draft ends in the warm-up. */
+    /** Returns the demo's settings for a run that lasts longer than any measurement, and whose draft ends in the warm-up. */
     RunSettings run(FoldMode mode) {
-        RunSettings demo = Preset.QUICK
+        return Preset.QUICK
                 .settings()
                 .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000))
                 .with(Map.of("draft.steps", 1, "draft.siteSteps", 1))
                 .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"));
-        if (networks == Networks.DEMO) {
-            return demo;
-        }
-        return demo.with(Map.of("batchSize", 8, "learningRate", 0.0002, "discriminator.learningRate", 0.0002))
-                .with(Map.of("generator.width", 32, "generator.blocks", 6))
-                .with(Map.of("generator.dropout", 0.5, "generator.kind", "transposed", "generator.siteCode", 0))
-                .with(Map.of("discriminator.kind", "patch", "discriminator.width", 32, "discriminator.layers", 3));
     }
 
     /** Creates a folder of images for each site. */

@@ -20,6 +20,7 @@ import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.inspect.SiteProfile;
+import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  ./asyndgan experiment --data /data/brats --out runs/brats --sites-by-lesion-size 10",
-            "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 \\",
+            "  ./asyndgan experiment --data /data/brain --out runs/brain --tuning \\",
             "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
         })
 @MainOptions({"--data", "--out", "--train-on", "--tuning", "--preset"})
@@ -66,13 +67,6 @@ public final class ExperimentCommand implements Runnable {
     private List<String> trainOn = List.of("all");
 
     @Option(
-            names = "--sites",
-            paramLabel = "SITE",
-            split = ",",
-            description = "Sites to train on (default: all with training data).")
-    private List<String> sites = List.of();
-
-    @Option(
             names = "--sites-by-lesion-size",
             paramLabel = "N",
             description =
@@ -82,9 +76,6 @@ public final class ExperimentCommand implements Runnable {
 
     @Option(names = "--tuning", description = "Evaluates on a fifth of the training patients, not on the test set.")
     private boolean tuning;
-
-    @Option(names = "--target", paramLabel = "N", split = ",", description = "Labels to score; default: all but 0.")
-    private List<Integer> target = List.of();
 
     @Option(names = "--threads", paramLabel = "N", description = "Number of compute threads; affects results (1).")
     private int threads = 1;
@@ -101,12 +92,13 @@ public final class ExperimentCommand implements Runnable {
     @Override
     public void run() {
         RunPlanner planner = flags.planner();
+        Plane plane = planner.requested().image().plane();
 
         LogFile.at(out.resolve("experiment.log"));
         Engine.useThreads(threads);
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + data);
-            ExperimentSettings settings = settings(planner, screen);
+            ExperimentSettings settings = settings(planner, plane, screen);
             List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
             ResultFolder folder = new ResultFolder(out);
             Experiment experiment = new Experiment(settings, folder);
@@ -137,11 +129,10 @@ public final class ExperimentCommand implements Runnable {
     }
 
     /** Plans one run from all sites, as {@code train} does. */
-    private ExperimentSettings settings(RunPlanner planner, Screen screen) {
+    private ExperimentSettings settings(RunPlanner planner, Plane plane, Screen screen) {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
-        DatasetSummary summary =
-                DatasetSummary.of(files, planner.requested().image().plane());
+        DatasetSummary summary = DatasetSummary.of(files, plane);
         // The GANs are comparable only if a sync step uses a gradient from every site.
         RunSettings run =
                 planner.plan(summary.profile(), /* isPrivate= */ false).with("quorum", 0);
@@ -155,12 +146,12 @@ public final class ExperimentCommand implements Runnable {
 
     private ExperimentSettings withSites(RunSettings run, DatasetFolder files, DatasetSummary summary) {
         if (sizeGroups.isEmpty()) {
-            return new ExperimentSettings(run, files, summary, sites, target, /* isRegrouped= */ false);
+            return new ExperimentSettings(run, files, summary, /* isRegrouped= */ false);
         }
         files.sites().forEach(Comparison::requireDisjointPatients);
-        DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
+        DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get());
         DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
-        return new ExperimentSettings(run, groups, ofGroups, sites, target, /* isRegrouped= */ true);
+        return new ExperimentSettings(run, groups, ofGroups, /* isRegrouped= */ true);
     }
 
     /** The number of the experiment's sites that will train a denoiser. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
@@ -73,10 +74,13 @@ public final class Gaussians {
         if (seeds < 1) {
             throw new IllegalArgumentException("--seeds " + seeds + " must be 1 or more");
         }
-        List<SiteDataset> sites =
-                IntStream.range(0, SITES).mapToObj(Gaussians::site).toList();
+        List<List<TrainingSample>> images =
+                IntStream.range(0, SITES).mapToObj(Gaussians::imagesOf).toList();
+        List<SiteDataset> sites = IntStream.range(0, SITES)
+                .mapToObj(site -> SiteDataset.of("site-" + (site + 1), RUN.dataset(), images.get(site)))
+                .toList();
         Map<String, List<SiteDataset>> gans = new LinkedHashMap<>();
-        gans.put(GaussianResults.POOLED, List.of(SiteDataset.pooled("all", sites)));
+        gans.put(GaussianResults.POOLED, List.of(SiteDataset.of("all", RUN.dataset(), LazyList.concat(images))));
         sites.forEach(site -> gans.put(GaussianResults.SUBSET + (sites.indexOf(site) + 1), List.of(site)));
         gans.put(GaussianResults.ASYNDGAN, sites);
         Map<String, List<double[]>> samples = new LinkedHashMap<>();
@@ -91,22 +95,21 @@ public final class Gaussians {
         return new GaussianResults(samples);
     }
 
-    private static SiteDataset site(int site) {
+    private static List<TrainingSample> imagesOf(int site) {
         var part = Mixture.PAPER.parts().get(site);
         SplittableRandom random = new Seed(17).at("gaussian").at(site).random();
         List<TrainingSample> images = new ArrayList<>();
         for (int i = 0; i < IMAGES; i++) {
             float[] values = new float[SIDE * SIDE];
-            byte[] labels = new byte[SIDE * SIDE];
+
             for (int p = 0; p < values.length; p++) {
                 double y = part.getMean() + part.getStandardDeviation() * random.nextGaussian();
                 values[p] = (float) Math.max(-1, Math.min(1, y / SCALE));
-                labels[p] = (byte) site;
             }
             images.add(new TrainingSample(
-                    FloatTensor.adopt(values, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, SITES, labels)));
+                    FloatTensor.adopt(values, 1, SIDE, SIDE), LabelMap.generate(SIDE, SIDE, SITES, p -> site)));
         }
-        return SiteDataset.of("site-" + (site + 1), RUN.dataset(), images);
+        return images;
     }
 
     private static double[] train(RunSettings run, List<SiteDataset> data, ExperimentObserver observer) {

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelReader;
@@ -26,16 +25,15 @@ final class LesionSizeSplit {
     /**
      * Returns the sites {@code size-01} (smallest lesions) to {@code size-N}. The original sites keep their other cases.
      *
-     * @param target the label values that count as lesion; empty for all except 0
      * @throws IllegalArgumentException if a site would have no patient or no lesion, or the sites' labels are defined differently
      */
-    static DatasetFolder of(DatasetFolder folder, int count, List<Integer> target) {
+    static DatasetFolder of(DatasetFolder folder, int count) {
         Map<String, Patient> patients = new TreeMap<>();
         List<SiteFolder> sites = new ArrayList<>();
         for (SiteFolder site : folder.sites()) {
             LabelReader labels = LabelReader.of(site);
             for (CaseFiles files : site.cases(Split.TRAIN)) {
-                double size = lesionSize(LoadedCase.read(site, files, labels, Plane.NONE), target);
+                double size = lesionSize(LoadedCase.read(site, files, labels, Plane.NONE));
                 patients.merge(site.name() + "/" + files.group(), new Patient(List.of(files), size), Patient::plus);
             }
             sites.add(site.only(Set.of(Split.VALIDATION, Split.TEST)));
@@ -51,7 +49,7 @@ final class LesionSizeSplit {
                 .toList();
         if (sorted.get(sorted.size() / count - 1).size() == 0) {
             throw new IllegalArgumentException("The site size-01 would have no lesion, because many patients have none."
-                    + " Check --target, choose fewer sites, or give each picture's patient in manifest.csv");
+                    + " Check --label-map, choose fewer sites, or give each picture's patient in manifest.csv");
         }
         for (int i = 0; i < count; i++) {
             List<CaseFiles> cases = sorted.subList(i * sorted.size() / count, (i + 1) * sorted.size() / count).stream()
@@ -68,12 +66,8 @@ final class LesionSizeSplit {
     }
 
     /** In mm³ for volumes, and in pixels for pictures. */
-    private static double lesionSize(LoadedCase loaded, List<Integer> target) {
-        int[] pixels = loaded.label().histogram();
-        long count = IntStream.range(1, pixels.length)
-                .filter(value -> target.isEmpty() || target.contains(value))
-                .mapToLong(value -> pixels[value])
-                .sum();
+    private static double lesionSize(LoadedCase loaded) {
+        long count = loaded.label().size() - loaded.label().histogram()[0];
         return Arrays.stream(loaded.scan().spacing()).reduce((double) count, (a, b) -> a * b);
     }
 

@@ -13,9 +13,8 @@ import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
@@ -55,8 +54,8 @@ final class SyntheticSources {
                 storeMissingSets(training, observer);
             }
         }
-        StoredCase[] stored = folder.find(fileOf(source), StoredCase[].class).orElseThrow();
-        return new LazyList<>(stored.length, i -> stored[i].decode(run));
+        byte[][] stored = folder.find(fileOf(source), byte[][].class).orElseThrow();
+        return new LazyList<>(stored.length, i -> SampleFile.decode(stored[i], run));
     }
 
     private void storeMissingSets(InProcessTraining training, ExperimentObserver observer) {
@@ -84,7 +83,8 @@ final class SyntheticSources {
                 List.of(EvenlySpaced.of(real.training(), SHEET_CANDIDATES), EvenlySpaced.of(samples, SHEET_CANDIDATES));
         String sheet = "sheets/" + source.name() + "-seed" + run.seed() + ".png";
         folder.write(sheet, file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
-        folder.writeJson(fileOf(source), samples.stream().map(StoredCase::of).toList());
+        folder.writeJson(
+                fileOf(source), samples.stream().map(SampleFile::encode).toList());
     }
 
     private InProcessTraining asyndgan() {
@@ -100,21 +100,5 @@ final class SyntheticSources {
     /** The rules under which the experiment's sites train their denoisers. */
     static DenoiserGuard guard(ExperimentSettings settings) {
         return settings.isRegrouped() ? SMALL_SITE_GUARD : DenoiserGuard.STANDARD;
-    }
-
-    @SuppressWarnings("ArrayRecordComponent") // Jackson writes byte arrays as Base64; never compared
-    record StoredCase(byte[] image, byte[] labels) {
-
-        static StoredCase of(TrainingSample sample) {
-            return new StoredCase(
-                    EightBit.encode(sample.image()), sample.labels().toArray());
-        }
-
-        TrainingSample decode(RunSettings run) {
-            int side = run.image().size();
-            return new TrainingSample(
-                    EightBit.decode(image, run.channels(), side, side),
-                    LabelMap.adopt(side, side, run.image().labels().size(), labels));
-        }
     }
 }

@@ -34,7 +34,7 @@ class DocsTest {
 
     /** Third-party flags in the documentation: Docker, Kafka and gdcmconv. */
     private static final Set<String> FOREIGN_FLAGS =
-            Set.of("--build", "--cluster-id", "--entity-type", "--project-directory", "--raw");
+            Set.of("--build", "--cluster-id", "--entity-type", "--project-directory", "--raw", "--target");
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");

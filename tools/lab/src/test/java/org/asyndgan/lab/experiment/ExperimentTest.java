@@ -54,8 +54,6 @@ class ExperimentTest {
              "discriminator": {"width": 4, "augmented": true},
              "segmentation": {"steps": 2, "batchSize": 2, "width": 4, "depth": 1}}
             """);
-    private List<String> sites = List.of();
-    private List<Integer> target = List.of(255);
 
     @BeforeEach
     void writeImages() {
@@ -114,8 +112,7 @@ class ExperimentTest {
     private SyntheticSources sources(TrainingSet... sets) {
         TestSites.write(folder.resolve("data"), "north", 8);
         run = run.with("generator.samples", 25);
-        var settings = new ExperimentSettings(
-                run, data(), DatasetSummary.of(data()), List.of(), List.of(), /* isRegrouped= */ false);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), /* isRegrouped= */ false);
         return new SyntheticSources(
                 settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()), List.of(sets));
     }
@@ -170,12 +167,14 @@ class ExperimentTest {
     }
 
     @Test
-    void scoresOnSitesThatDoNotTrain() {
-        sites = List.of("east");
+    void scoresOnSitesThatDoNotTrain() throws IOException {
+        Files.writeString(
+                folder.resolve("data/manifest.csv"),
+                "file,site,split\n00.png,east,train\n01.png,east,test\n02.png,west,test\n");
 
         UNetScore score = run("a", "real-all").get(0);
 
-        assertThat(score.samples()).isEqualTo(4);
+        assertThat(score.samples()).isEqualTo(1);
         assertThat(score.sites()).containsOnlyKeys("east", "west");
     }
 
@@ -242,21 +241,6 @@ class ExperimentTest {
     }
 
     @Test
-    void refusesAnUnknownSite() {
-        sites = List.of("east", "north");
-
-        assertThatThrownBy(() -> run("a", "all")).hasMessageContainingAll("east,north", "east, west", "ADG-622");
-    }
-
-    @Test
-    void refusesATargetThatIsNotALabel() {
-        target = List.of(128);
-
-        assertThatThrownBy(() -> run("a", "all"))
-                .hasMessage("--target [128] is not among the data's foreground labels. Choose from [255]. (ADG-625)");
-    }
-
-    @Test
     void refusesAUNetThatIsTooLargeBeforeItsGanIsTrained() {
         // The lowest level has convolutions of 9 · 4096² weights, 0.6 GB each, and the heap holds five of each.
         run = run.with(Map.of("segmentation.width", 256, "segmentation.depth", 4, "image.size", 32));
@@ -268,8 +252,7 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, String... sets) {
-        var settings =
-                new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, /* isRegrouped= */ false);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), /* isRegrouped= */ false);
         return new Experiment(settings, results(out)).run(TrainingSet.named(List.of(sets), settings.sites()), observer);
     }
 

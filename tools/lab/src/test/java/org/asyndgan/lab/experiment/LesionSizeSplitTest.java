@@ -37,7 +37,7 @@ class LesionSizeSplitTest {
 
     @Test
     void groupsWholePatientsAcrossSitesAndLeavesTheTestCases() {
-        DatasetFolder split = LesionSizeSplit.of(DatasetFolder.open(root), 2, List.of(255));
+        DatasetFolder split = LesionSizeSplit.of(DatasetFolder.open(root), 2);
 
         assertThat(split.sites())
                 .map(site ->
@@ -47,7 +47,7 @@ class LesionSizeSplitTest {
 
     @Test
     void refusesMoreSitesThanPatients() {
-        assertThatThrownBy(() -> LesionSizeSplit.of(DatasetFolder.open(root), 5, List.of()))
+        assertThatThrownBy(() -> LesionSizeSplit.of(DatasetFolder.open(root), 5))
                 .hasMessageContaining("4 training patients into 5 sites");
     }
 
@@ -57,21 +57,19 @@ class LesionSizeSplitTest {
         Files.writeString(root.resolve("manifest.csv"), manifest);
         DatasetFolder folder = DatasetFolder.open(root);
 
-        assertThatThrownBy(() -> LesionSizeSplit.of(folder, 3, List.of(255)))
-                .hasMessageContaining("size-01 would have no lesion");
-        assertThat(LesionSizeSplit.of(folder, 2, List.of(255)).trainingSites()).hasSize(2);
+        assertThatThrownBy(() -> LesionSizeSplit.of(folder, 3)).hasMessageContaining("size-01 would have no lesion");
+        assertThat(LesionSizeSplit.of(folder, 2).trainingSites()).hasSize(2);
     }
 
     @Test
     void refusesSitesWhoseLabelsAreMappedDifferently() {
         DatasetFolder mapped = DatasetFolder.open(root).with(LabelMapping.parse(List.of("mercy:255=1")));
 
-        assertThatThrownBy(() -> LesionSizeSplit.of(mapped, 2, List.of())).hasMessageContaining("--label-map");
+        assertThatThrownBy(() -> LesionSizeSplit.of(mapped, 2)).hasMessageContaining("--label-map");
     }
 
-    /** The rest of each image has label 128, so that only the target gives the expected order. */
     private void add(String site, String name, String patient, String split, int lesion) {
-        int[] pixels = IntStream.range(0, 16).map(p -> p < lesion ? 255 : 128).toArray();
+        int[] pixels = IntStream.range(0, 16).map(p -> p < lesion ? 255 : 0).toArray();
         PngFile.write(root.resolve(site + "/images/" + name + ".png"), pixels, 1, 4, 4, true);
         PngFile.write(root.resolve(site + "/labels/" + name + ".png"), pixels, 1, 4, 4, true);
         manifest.append(String.join(",", site, name + ".png", patient, split)).append('\n');

@@ -127,7 +127,8 @@ class AbsenceSimulation {
                     first.images(),
                     first.masks(),
                     first.copyCheck(),
-                    stated));
+                    stated,
+                    /* hasDenoiser= */ false));
         }
         simulated.runTo(STEPS);
         simulated.loop().publishSamples();

@@ -25,6 +25,7 @@ import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.Momentum;
 import org.asyndgan.fixture.TinySites;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
@@ -170,13 +171,13 @@ public final class SimulatedRun {
     public void shareOtherMasks(SiteId site) {
         LabelMap blank = LabelMap.of(SIZE, SIZE, 2, new byte[SIZE * SIZE]);
         MemoryTopic<SharedMask> masks = log.of(site).masks;
-        masks.add(new SharedMask(site, "another", blank));
+        masks.add(UnpaddedMasks.of(site, "another", blank));
         shareAnotherMaskUnderTheFirstId(site);
     }
 
     public void shareAnotherMaskUnderTheFirstId(SiteId site) {
         MemoryTopic<SharedMask> masks = log.of(site).masks;
-        masks.add(new SharedMask(site, masks.all().get(0).id(), LabelMap.of(SIZE, SIZE, 2, new byte[SIZE * SIZE])));
+        masks.add(UnpaddedMasks.of(site, masks.all().get(0).id(), LabelMap.of(SIZE, SIZE, 2, new byte[SIZE * SIZE])));
     }
 
     public MemorySnapshots generatorSnapshots() {

@@ -17,6 +17,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.Momentum;
+import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
@@ -26,7 +27,6 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -72,7 +72,7 @@ final class TimedFederation {
 
     void join(Site site) {
         for (int i = 0; i < site.images(); i++) {
-            log.of(site.id()).masks.add(new SharedMask(site.id(), "m" + i, masks.apply(site)));
+            log.of(site.id()).masks.add(UnpaddedMasks.of(site.id(), "m" + i, masks.apply(site)));
         }
         present(site, Participation.JOINED);
     }
@@ -85,7 +85,14 @@ final class TimedFederation {
         log.of(site.id())
                 .manifests
                 .add(new SiteManifest(
-                        site.id(), "s", state, site.images(), site.images(), copyCheck, Optional.empty()));
+                        site.id(),
+                        "s",
+                        state,
+                        site.images(),
+                        site.images(),
+                        copyCheck,
+                        Optional.empty(),
+                        /* hasDenoiser= */ false));
     }
 
     /** The site answers nothing more until this time. */

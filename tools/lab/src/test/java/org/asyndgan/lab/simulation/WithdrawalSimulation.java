@@ -76,7 +76,8 @@ class WithdrawalSimulation {
     @CsvSource({"DECLINED, NO_ALARM, false", "DECLINED, ALARM, false", "PAUSED, ALARM, true", "LEFT, ALARM, true"})
     void leavesOutASiteThatDeclinesOrStopsWithAnAlarm(
             ParticipationState state, CopyCheckStatus check, boolean isAlarm) {
-        var stateOnly = new SiteManifest(MERCY.id(), "s", new Participation(state, ""), 0, 0, check, Optional.empty());
+        var stateOnly = new SiteManifest(
+                MERCY.id(), "s", new Participation(state, ""), 0, 0, check, Optional.empty(), /* hasDenoiser= */ false);
         federation.log.of(MERCY.id()).manifests.add(stateOnly);
 
         assertUnusedUntilTheEnd();

@@ -424,7 +424,8 @@ class RunViewTest {
                 new GeneratorVersion(1, step),
                 List.of(),
                 List.of(),
-                List.of(new FoldRecord.MemberChange(MERCY, status, 40, CopyCheckStatus.OFF, Optional.empty(), 40)),
+                List.of(new FoldRecord.MemberChange(
+                        MERCY, status, 40, CopyCheckStatus.OFF, Optional.empty(), 40, /* hasDenoiser= */ false)),
                 List.of(),
                 Map.of(),
                 0);
@@ -464,7 +465,13 @@ class RunViewTest {
                 List.of(),
                 step == 0
                         ? List.of(new FoldRecord.MemberChange(
-                                MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))
+                                MERCY,
+                                FoldRecord.Status.JOINED,
+                                40,
+                                CopyCheckStatus.OFF,
+                                Optional.empty(),
+                                40,
+                                /* hasDenoiser= */ false))
                         : List.of(),
                 batches,
                 Map.of(),
