@@ -136,7 +136,7 @@ class SyntheticVolumesTest {
                 LocalSite first = LocalSite.of(run, mercy, new byte[16], Optional.empty());
                 LocalSite second = LocalSite.of(run, north, new byte[16], Optional.empty())) {
             CentralGenerator centre = CentralGenerator.of(run, network);
-            var loops = new InProcessRun(centre, List.of(first, second), GeneratorObserver.NONE);
+            var loops = new InProcessRun(centre, List.of(first, second), Map.of(), GeneratorObserver.NONE);
             loops.runTo(1);
             SyntheticBatch batch = centre.generate(centre.openOf(north.site())).get(0);
             assertThat(batch.images().shape()).containsExactly(1, 1, 32, 32);

@@ -122,7 +122,7 @@ public final class Gaussians {
             sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
         }
         Network generator = GENERATOR.open(weights.at("generator").value());
-        try (InProcessTraining gan = new InProcessTraining(run, generator, sites)) {
+        try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
                     .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))

@@ -2,8 +2,10 @@ package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
 import org.asyndgan.generator.algorithm.dataset.MaskProgress;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
@@ -13,6 +15,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 
@@ -35,17 +38,19 @@ public final class InProcessTraining implements AutoCloseable {
         this(
                 run,
                 CentralGenerator.network(run),
-                data.stream().map(site -> LocalSite.of(run, site)).toList());
+                data.stream().map(site -> LocalSite.of(run, site)).toList(),
+                Map.of());
     }
 
     /** Takes ownership of the generator and the sites, which are closed with this object. */
-    public InProcessTraining(RunSettings run, Network generator, List<LocalSite> sites) {
+    public InProcessTraining(
+            RunSettings run, Network generator, List<LocalSite> sites, Map<SiteId, CopyCheck> copyChecks) {
         this.run = run;
         this.generator = generator;
         this.sites = sites;
 
         this.central = CentralGenerator.of(run, generator);
-        this.loops = new InProcessRun(central, sites, new Recorder());
+        this.loops = new InProcessRun(central, sites, copyChecks, new Recorder());
     }
 
     public void runTo(long step) {

@@ -2,6 +2,7 @@ package org.asyndgan.lab.experiment;
 
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.EvenlySpaced;
@@ -89,7 +90,7 @@ final class SyntheticSources {
 
     private InProcessTraining asyndgan() {
         List<LocalSite> sites = settings.siteFolders().stream().map(this::open).toList();
-        return new InProcessTraining(run, CentralGenerator.network(run), sites);
+        return new InProcessTraining(run, CentralGenerator.network(run), sites, Map.of());
     }
 
     private LocalSite open(SiteFolder files) {

@@ -100,7 +100,7 @@ class ExperimentTest {
         try (var network = CentralGenerator.network(run);
                 var generator = CentralGenerator.of(run, network);
                 var site = LocalSite.of(run, east)) {
-            new InProcessRun(generator, List.of(site), recorder).runTo(40);
+            new InProcessRun(generator, List.of(site), Map.of(), recorder).runTo(40);
         }
 
         assertThat(journal)
