@@ -33,7 +33,7 @@ final class SitePolicy {
             "batchSize=1..16",
             // At a low rate the discriminator barely changes between queries; at a high rate it overfits the last
             // image.
-            "discriminator.learningRate=0.0001..0.002",
+            "discriminator.learningRate=0.0001..0.001",
             "discriminator.width=1..64",
             // PATCH is excluded: a deep one sees a whole mask, so it can memorise the image that belongs to it.
             "discriminator.kind=MULTI_SCALE",

@@ -26,7 +26,7 @@ class SitePolicyTest {
         "steps, 50000, 50001",
         "batchSize, 16, 17",
         "discriminator.learningRate, 1e-4, 9.9e-5",
-        "discriminator.learningRate, 0.002, 0.0021",
+        "discriminator.learningRate, 0.001, 0.0011",
         "discriminator.width, 64, 65",
         "discriminator.kind, MULTI_SCALE, PATCH",
         "loss, CROSS_ENTROPY, HINGE",

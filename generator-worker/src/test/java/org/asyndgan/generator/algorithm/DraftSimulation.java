@@ -403,7 +403,7 @@ class DraftSimulation {
     }
 
     @Test
-    void aRefinerThatLeavesItsDraftsStopsAtTheSameStepAfterARestart() {
+    void aRefinerThatLeavesItsDraftsStopsAtTheSameStepAfterARestartAndIsNotExported(@TempDir Path folder) {
         run = run.with(Map.of("steps", 400, "learningRate", 0.01, "mode", FoldMode.SYNC));
         bright.pullToGrey = -1;
         start(bright);
@@ -414,6 +414,8 @@ class DraftSimulation {
         restart();
 
         assertThat(stop).hasMessageContainingAll("refiner has diverged", "learningRate", "ADG-303");
+        assertThat(catchThrowable(() -> savedWithout(Set.of(), folder).open(true)))
+                .hasMessageContaining("ADG-303");
         assertThat(catchThrowable(() -> runTo(400))).hasMessage(stop.getMessage());
         assertThat(loop.canPublish()).isFalse();
     }
@@ -429,7 +431,7 @@ class DraftSimulation {
                 .mapToInt(site -> generator.openOf(site.id).size())
                 .sum();
         assertThat(open).isGreaterThan(20);
-        assertThat(generator.state().learningRate(run)).isCloseTo(run.learningRate() * 6 / open, within(1e-12));
+        assertThat(generator.state().learningRate(run)).isCloseTo(run.learningRate() * 6 / 30, within(1e-12));
         assertThat(generator.members().values())
                 .allSatisfy(
                         member -> assertThat(member.contribution().gradients()).isBetween(6L, 10L));

@@ -29,12 +29,11 @@ public final class AveragedPrediction {
      * @return [B, K, H, W] in [0, 1]
      */
     public FloatTensor of(FloatTensor images) {
-        List<FloatTensor> logits = flips.stream()
-                .map(flip -> flipped(network.forward(flipped(images, flip)), flip.inverse()))
-                .toList();
-        float[] mean = new float[logits.get(0).size()];
-        logits.forEach(ofFlip -> addProbabilities(ofFlip, mean));
-        return FloatTensor.adopt(mean, logits.get(0).shape());
+        FloatTensor sum = flips.stream()
+                .map(flip -> probabilities(flipped(network.forward(flipped(images, flip)), flip.inverse())))
+                .reduce((earlier, next) -> earlier.plus(1, next))
+                .orElseThrow();
+        return sum.times(1.0 / flips.size());
     }
 
     private static FloatTensor flipped(FloatTensor images, Dihedral flip) {
@@ -43,7 +42,8 @@ public final class AveragedPrediction {
                 .toList());
     }
 
-    private void addProbabilities(FloatTensor logits, float[] mean) {
+    private static FloatTensor probabilities(FloatTensor logits) {
+        float[] all = new float[logits.size()];
         int classes = logits.dim(1);
         int plane = logits.dim(2) * logits.dim(3);
         double[] probabilities = new double[classes];
@@ -51,8 +51,9 @@ public final class AveragedPrediction {
             int first = pixel / plane * classes * plane + pixel % plane;
             logits.softmax(first, plane, probabilities);
             for (int k = 0; k < classes; k++) {
-                mean[first + k * plane] += (float) (probabilities[k] / flips.size());
+                all[first + k * plane] = (float) probabilities[k];
             }
         }
+        return FloatTensor.adopt(all, logits.shape());
     }
 }

@@ -14,7 +14,6 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.loss.DiceCeLoss;
@@ -65,7 +64,7 @@ public final class SegmentationTraining implements AutoCloseable {
                 run,
                 validation,
                 run.uNet().open(new Seed(run.seed()).at("unet weights").value()),
-                UNet::optimizer);
+                run.uNet()::optimizer);
     }
 
     SegmentationTraining(

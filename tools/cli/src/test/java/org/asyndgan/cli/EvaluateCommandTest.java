@@ -91,8 +91,8 @@ class EvaluateCommandTest {
         assertThat(EvaluateCommand.alarms(200))
                 .singleElement()
                 .asString()
-                .contains("only 200", "--segmentation-steps 1000");
-        assertThat(EvaluateCommand.alarms(1000)).isEmpty();
+                .contains("only 200", "--segmentation-steps 500");
+        assertThat(EvaluateCommand.alarms(500)).isEmpty();
     }
 
     @Test

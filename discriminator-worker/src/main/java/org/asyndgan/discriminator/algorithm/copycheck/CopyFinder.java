@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -46,11 +48,13 @@ public final class CopyFinder {
     CopyFinder(RunSettings run, SharedMasks masks, ComparedSize frame, Function<String, TrainingSample> wholeSamples) {
 
         this.frame = frame;
-        var built = new ImageIndex(run, masks, frame, wholeSamples, 1);
-        for (int rounds = 2; rounds <= MAX_EDGE_ROUNDS && frame.isWhole() && built.hasSharedEdge(); rounds++) {
-            built = new ImageIndex(run, masks, frame, wholeSamples, rounds);
-        }
-        this.index = built;
+        IntFunction<ImageIndex> withEdgeRounds = rounds -> new ImageIndex(run, masks, frame, wholeSamples, rounds);
+        // If no number of rounds helps, the resemblance is not that of an edge.
+        this.index = IntStream.rangeClosed(1, MAX_EDGE_ROUNDS)
+                .mapToObj(withEdgeRounds)
+                .filter(built -> !frame.isWhole() || !built.hasSharedEdge())
+                .findFirst()
+                .orElseGet(() -> withEdgeRounds.apply(1));
         List<MaskUse> uses = calibrationImages(masks);
         for (int channel : index.channels()) {
             double[] nearest = uses.stream()

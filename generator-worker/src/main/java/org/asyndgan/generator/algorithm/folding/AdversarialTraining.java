@@ -51,11 +51,11 @@ final class AdversarialTraining {
     /** The limit of {@link #distance}, for images in [−1, 1]. Sound runs reached 0.7 early on, and recovered. */
     private static final double MAX_DISTANCE = 1;
 
-    /** The limit at the last step. Sound runs ended at up to 0.31. */
-    private static final double MAX_FINAL_DISTANCE = 0.6;
+    /** The limit at the last step, and for an export. Sound runs ended at up to 0.31. */
+    static final double MAX_FINAL_DISTANCE = 0.6;
 
     private static final int DISTANCE_BATCHES = 50;
-    private static final String DISTANCE = "distance-from-drafts";
+    static final String DISTANCE = "distance-from-drafts";
 
     private final RunSettings run;
     private final Network network;
@@ -106,7 +106,7 @@ final class AdversarialTraining {
         long made = step.record().made().step();
         versions.add(made, network.parameters().stored());
         requireFinite(made);
-        requireNearDrafts(made);
+        requireNearDrafts(made, distance, made < run.steps() ? MAX_DISTANCE : MAX_FINAL_DISTANCE);
         // The first steps are averaged uniformly, so that a short run does not keep its initial weights.
         double keep = Math.min(run.generator().averaging(), 1 - 1.0 / (state.adversarialSteps() + 1));
         average.updateAverage(versions.current(), keep);
@@ -132,16 +132,15 @@ final class AdversarialTraining {
         batches.forEach(batch -> distance += (generated.get(batch).distance() - distance) / DISTANCE_BATCHES);
     }
 
-    /** A step that fails here is neither journalled nor saved, so its weights cannot reach a data set or an export. */
-    private void requireNearDrafts(long step) {
-        double limit = step < run.steps() ? MAX_DISTANCE : MAX_FINAL_DISTANCE;
+    /** Throws ADG-303 if a distance from the drafts exceeds the limit. A step that fails is neither journalled nor saved. */
+    static void requireNearDrafts(long step, float distance, double limit) {
         if (!(distance <= limit)) {
             throw new CodedException(
                     ErrorCode.GENERATOR_DIVERGED,
                     "The refiner has diverged at step " + step + ": it changes the pixels of its drafts by more than "
                             + Math.round(100 * limit / 2)
                             + " % of their range, so its images no longer show them."
-                            + " Start a new run with a lower learningRate or maxStaleness in the run file.");
+                            + " Start a new run with a lower learningRate in the run file, and without any site that you distrust.");
         }
     }
 

@@ -62,8 +62,11 @@ public final class GeneratorSnapshot {
      *
      * @param isAveraged whether the adversarially trained network gets the moving average of its weights, as the draft
      *     network always does
+     * @throws org.asyndgan.base.CodedException ADG-303 if the refiner is farther from its drafts than a finished one may be
      */
     public CaseRenderer open(boolean isAveraged) {
+        float distance = snapshot.tensor(AdversarialTraining.DISTANCE)[0];
+        AdversarialTraining.requireNearDrafts(step(), distance, AdversarialTraining.MAX_FINAL_DISTANCE);
         RunStage stage = snapshot.state().run().stage();
         CaseRenderer renderer = CaseRenderer.open(stage.networkSettings(run));
         renderer.network().parameters().assign(snapshot.tensor(isAveraged ? Snapshot.AVERAGE : Snapshot.WEIGHTS));

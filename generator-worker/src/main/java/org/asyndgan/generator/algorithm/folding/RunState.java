@@ -109,14 +109,15 @@ public record RunState(
 
     /**
      * The learning rate of the next such step. An async gradient is about as many steps late as batches are open, so with
-     * many of them the refiner's rate falls in proportion (Zhang et al. 2016). It is the same for fast and slow sites.
+     * many of them the refiner's rate falls in proportion (Zhang et al. 2016). It follows their limit
+     * and not their current number, which a site could lower by stalling.
      */
     public double learningRate(RunSettings run) {
         double rate = run.rate().at(adversarialSteps(), run.steps() - draftSteps);
         if (stage != RunStage.REFINING || run.mode() == FoldMode.SYNC) {
             return rate;
         }
-        double open = foldable(run.allowedStaleness(members.size())).size();
+        double open = (double) run.allowedStaleness(members.size()) / RunSettings.STALENESS_PER_OPEN_BATCH;
         return rate * Math.min(1, RunSettings.STABLE_OPEN_BATCHES / open);
     }
 

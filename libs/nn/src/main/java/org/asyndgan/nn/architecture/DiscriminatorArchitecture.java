@@ -3,11 +3,7 @@ package org.asyndgan.nn.architecture;
 import java.util.List;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Architecture;
-import org.asyndgan.nn.network.Optimizer;
-import org.asyndgan.nn.network.Parameters;
 
 /** A discriminator: its network, its inputs and its loss. {@link DiscriminatorKind} lists the implementations. */
 public interface DiscriminatorArchitecture extends Architecture {
@@ -24,11 +20,6 @@ public interface DiscriminatorArchitecture extends Architecture {
      * @param pixels pixel count per class over the site's masks, for class weights
      */
     DiscriminatorLoss loss(AdversarialLoss adversarial, long[] pixels);
-
-    /** Creates the optimiser for a network of this architecture; by default the paper's Adam. */
-    default Optimizer optimizer(Parameters parameters) {
-        return new Adam(parameters, AdamSettings.GAN);
-    }
 
     /** The power of 2 by which height and width must be divisible. */
     int sizeMultiple();

@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Architecture;
-import org.asyndgan.nn.network.Optimizer;
-import org.asyndgan.nn.network.Parameters;
 
 /** A generator: its network, and how the network's inputs are made. {@link GeneratorKind} lists the implementations. */
 public interface GeneratorArchitecture extends Architecture {
@@ -31,11 +27,6 @@ public interface GeneratorArchitecture extends Architecture {
     /** The root mean square of what a batch's outputs add to their drafts, before clipping; 0 without drafts. */
     default double distanceFromDraft(NamedTensors outputs) {
         return 0;
-    }
-
-    /** Creates the optimiser for a network of this architecture; by default the paper's Adam. */
-    default Optimizer optimizer(Parameters parameters) {
-        return new Adam(parameters, AdamSettings.GAN);
     }
 
     /** The power of 2 by which height and width must be divisible. */

@@ -67,7 +67,8 @@ public record UNet(int inputChannels, int classes, int width, int depth, int out
     }
 
     /** Creates the optimiser: Muon for all convolutions but the last, and Adam for the rest. */
-    public static Optimizer optimizer(Parameters parameters) {
+    @Override
+    public Optimizer optimizer(Parameters parameters) {
         return new Muon(parameters, MUON, AdamSettings.SUPERVISED);
     }
 

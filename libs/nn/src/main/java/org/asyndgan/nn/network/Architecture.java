@@ -21,6 +21,11 @@ public interface Architecture {
         return new GraphNetwork(trace(), seed);
     }
 
+    /** Creates the optimiser for a network of this architecture; by default the AsynDGAN paper's Adam. */
+    default Optimizer optimizer(Parameters parameters) {
+        return new Adam(parameters, AdamSettings.GAN);
+    }
+
     /** Estimates the memory to train the network with Adam on one input shape. */
     default MemoryEstimate memory(int batch, int height, int width) {
         return MemoryEstimate.of(trace(), new BatchShape(batch, height, width));

@@ -95,7 +95,9 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     /** Keeps only as many batches open as suit the refiner, but one for each site. */
     private RunSettings withFreshGradients(RunSettings run, int sites) {
         int staleness = RunSettings.STALENESS_PER_OPEN_BATCH * Math.max(sites, RunSettings.STABLE_OPEN_BATCHES);
-        return staleness < run.allowedStaleness(sites) ? choose(run, "maxStaleness", staleness) : run;
+        return run.mode() == FoldMode.ASYNC && staleness < run.allowedStaleness(sites)
+                ? choose(run, "maxStaleness", staleness)
+                : run;
     }
 
     private RunSettings withDraftSize(RunSettings run) {

@@ -3,7 +3,6 @@ package org.asyndgan.lab.bench;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
@@ -18,9 +17,9 @@ import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
+import org.asyndgan.nn.network.Architecture;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
-import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.protocol.RunSettings;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -67,7 +66,7 @@ public class EngineSteps {
         NamedTensors inputs =
                 NamedTensors.concatRows(Collections.nCopies(size.batch(), architecture.inputs(condition)));
         var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));
-        return trainOn(architecture.open(1), architecture::optimizer, inputs, gradient);
+        return trainOn(architecture, inputs, gradient);
     }
 
     /** One-hot masks with stripes of 5 pixels. */
@@ -86,22 +85,19 @@ public class EngineSteps {
                 .map(architecture::inputs)
                 .toList();
         var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));
-        return trainOn(architecture.open(1), architecture::optimizer, NamedTensors.concatRows(rows), gradient);
+        return trainOn(architecture, NamedTensors.concatRows(rows), gradient);
     }
 
     private static Runnable uNet(Size size) {
-        Network network = new UNet(size.channels(), CLASSES, size.width(), size.depth())
-                .forImageSize(size.side())
-                .open(1);
-        var input = NamedTensors.generate(network.inputNames(), name -> randomTensor(1, size, size.channels()));
-        var gradient = NamedTensors.generate(network.outputNames(), name -> randomTensor(2, size, CLASSES));
-        return trainOn(network, UNet::optimizer, input, gradient);
+        UNet architecture = new UNet(size.channels(), CLASSES, size.width(), size.depth()).forImageSize(size.side());
+        var input = NamedTensors.of("image", randomTensor(1, size, size.channels()));
+        return trainOn(architecture, input, NamedTensors.of("logits", randomTensor(2, size, CLASSES)));
     }
 
     /** Returns a training step that backpropagates a fixed gradient. */
-    private static Runnable trainOn(
-            Network network, Function<Parameters, Optimizer> newOptimizer, NamedTensors input, NamedTensors gradient) {
-        Optimizer optimizer = newOptimizer.apply(network.parameters());
+    private static Runnable trainOn(Architecture architecture, NamedTensors input, NamedTensors gradient) {
+        Network network = architecture.open(1);
+        Optimizer optimizer = architecture.optimizer(network.parameters());
         long[] seeds = new long[input.batch()];
         return () -> {
             Arrays.setAll(seeds, i -> seeds[i] + 1);

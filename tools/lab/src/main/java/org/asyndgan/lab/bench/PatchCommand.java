@@ -1,28 +1,30 @@
 package org.asyndgan.lab.bench;
 
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Command;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.List;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
-import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.lab.experiment.InProcessTraining;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.RunSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
 /** Shows whether the cost of a refiner's step follows the patch or the picture. */
 @Command(
         name = "patch",
         mixinStandardHelpOptions = true,
-        description = "Times the default refiner's step at 128 and at 512 pixels in turn, with its site and the copy check.",
+        description =
+                "Times the default refiner's step at 128 and at 512 pixels in turn, with its site and the copy check.",
         footer = "  ./asyndgan bench patch samples/nuclei/tissue")
 final class PatchCommand implements Runnable {
 
@@ -47,20 +49,41 @@ final class PatchCommand implements Runnable {
                 ofSmall += weight * millisToFinish(small, round);
                 ofLarge += weight * millisToFinish(large, round);
             }
-            System.out.printf(Locale.ROOT, "Processor time per step: %.0f ms at 128 pixels, %.0f ms at 512, ratio %.2f%n", ofSmall, ofLarge, ofLarge / ofSmall);
+            System.out.printf(
+                    Locale.ROOT,
+                    "Processor time per step: %.0f ms at 128 pixels, %.0f ms at 512, ratio %.2f%n",
+                    ofSmall,
+                    ofLarge,
+                    ofLarge / ofSmall);
         }
     }
 
     private InProcessTraining open(int size) {
         DatasetFolder folder = DatasetFolder.open(data);
-        Map<String, Object> overrides = Map.of("image.size", size, "draft.steps", 1, "draft.siteSteps", 1, "generator.realMasks", true, "discriminator.augmented", false);
-        RunSettings run = new RunPlanner(Preset.DEFAULT, overrides).plan(DatasetSummary.of(folder).profile(), false);
+        Map<String, Object> overrides = Map.of(
+                "image.size",
+                size,
+                "draft.steps",
+                1,
+                "draft.siteSteps",
+                1,
+                "generator.realMasks",
+                true,
+                "discriminator.augmented",
+                false);
+        RunSettings run = new RunPlanner(Preset.DEFAULT, overrides)
+                .plan(DatasetSummary.of(folder).profile(), false);
         LocalSite site = LocalSite.of(run, SiteDataset.load(folder.sites().get(0), run.classTable(), run.dataset()));
         CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site.masks()).orElseThrow();
-        var training = new InProcessTraining(run, CentralGenerator.network(run), List.of(site), Map.of(site.masks().site(), check));
+        var training = new InProcessTraining(
+                run,
+                CentralGenerator.network(run),
+                List.of(site),
+                Map.of(site.masks().site(), check));
         if (!site.denoiser().isLoaded()) {
             training.close();
-            throw new IllegalArgumentException(data + " can have no denoiser, and so no refiner; choose a site with more patients");
+            throw new IllegalArgumentException(
+                    data + " can have no denoiser, and so no refiner; choose a site with more patients");
         }
         return training;
     }

@@ -53,7 +53,7 @@ class ExperimentCommandTest {
         assertThat(run(1, experiment()))
                 .contains(
                         "discriminator.augmented was false and is now true",
-                        "segmentation.steps was 1 and is now 1000",
+                        "segmentation.steps was 1 and is now 500",
                         "steps was 2 and is now 3800.");
 
         Path labels = folder.resolve("data/north/labels");
