@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.algorithm;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -266,20 +265,15 @@ public final class SegmentationTraining implements AutoCloseable {
         });
     }
 
-    /** The most likely class of every pixel, averaged over the flips of the run's symmetry. */
+    /** The most likely class of every pixel of one batch, averaged over the flips of the run's symmetry. */
     public List<LabelMap> predict(List<FloatTensor> images) {
         var prediction = new AveragedPrediction(network, run.image().symmetry().flips());
         Frame frame = run.uNetFrame();
-        int size = run.segmentation().batchSize();
-        List<LabelMap> masks = new ArrayList<>(images.size());
-        for (List<FloatTensor> batch : LazyList.partition(images, size)) {
-            FloatTensor found = prediction.of(
-                    FloatTensor.stack(batch.stream().map(frame::around).toList()));
-            for (int i = 0; i < found.dim(0); i++) {
-                masks.add(frame.inside(LabelMap.mostLikely(found.row(i))));
-            }
-        }
-        return masks;
+        FloatTensor found = prediction.of(
+                FloatTensor.stack(images.stream().map(frame::around).toList()));
+        return IntStream.range(0, images.size())
+                .mapToObj(row -> frame.inside(LabelMap.mostLikely(found.row(row))))
+                .toList();
     }
 
     /** Scores the network on all test cases and on those of each site. */

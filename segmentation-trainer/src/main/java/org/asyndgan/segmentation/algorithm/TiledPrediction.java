@@ -27,12 +27,8 @@ public final class TiledPrediction {
      * The probability of each class at every pixel, [K, H, W].
      *
      * @param image [C, H, W], where H and W are at least the window size
+     * @param progress receives the completed fraction of the windows after each
      */
-    public FloatTensor of(FloatTensor image) {
-        return of(image, fraction -> {});
-    }
-
-    /** Like {@link #of(FloatTensor)}, and reports the completed fraction of the windows after each. */
     FloatTensor of(FloatTensor image, DoubleConsumer progress) {
         int height = image.dim(1);
         int width = image.dim(2);

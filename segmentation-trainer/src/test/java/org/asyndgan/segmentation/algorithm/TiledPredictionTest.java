@@ -23,8 +23,9 @@ class TiledPredictionTest {
         try (Network network = new Perceptron(1, 0, 4, 1, 3, false).open(5)) {
             FloatTensor whole = network.forward(image.reshape(1, 1, 13, 21));
 
-            FloatTensor probabilities =
-                    new TiledPrediction(new AveragedPrediction(network, Augmentation.NONE.flips()), 8).of(image);
+            FloatTensor probabilities = new TiledPrediction(
+                            new AveragedPrediction(network, Augmentation.NONE.flips()), 8)
+                    .of(image, done -> {});
             LabelMap tiled = LabelMap.mostLikely(probabilities);
 
             assertThat(probabilities.at(7) + probabilities.at(13 * 21 + 7) + probabilities.at(2 * 13 * 21 + 7))
@@ -41,7 +42,7 @@ class TiledPredictionTest {
     void refusesAnImageSmallerThanAWindow() {
         try (Network network = new Perceptron(1, 0, 4, 1, 2, false).open(5)) {
             assertThatThrownBy(() -> new TiledPrediction(new AveragedPrediction(network, Augmentation.NONE.flips()), 8)
-                            .of(FloatTensor.zeros(1, 8, 7)))
+                            .of(FloatTensor.zeros(1, 8, 7), done -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContainingAll("side 7", "size 8");
         }

@@ -252,36 +252,29 @@ public final class SharedMasks {
                 patientCounts);
     }
 
-    private boolean isMirrored(View view) {
-        return !hasBodies && frame(view).hasPadding();
-    }
-
     private Frame frame(View view) {
         return dataset.fieldOfView(view.caseIndex()).in(run.image().size());
     }
 
+    /** A frame without padding mirrors nothing. */
+    private MirroredPatch mirrored(View view, Crop patch) {
+        int size = run.image().size();
+        return new MirroredPatch(hasBodies ? new Frame(size, size, size) : frame(view), patch);
+    }
+
     private LabelMap mask(View view, Crop patch) {
-        if (!isMirrored(view)) {
-            return dataset.mask(view.caseIndex(), view.seed(), patch);
-        }
-        var mirrored = new MirroredPatch(frame(view), patch);
+        MirroredPatch mirrored = mirrored(view, patch);
         return mirrored.of(dataset.mask(view.caseIndex(), view.seed(), mirrored.source()));
     }
 
     private Unlabelled unlabelled(View view, Crop patch) {
-        if (!isMirrored(view)) {
-            return dataset.unlabelled(view.caseIndex(), view.seed(), patch);
-        }
-        var mirrored = new MirroredPatch(frame(view), patch);
+        MirroredPatch mirrored = mirrored(view, patch);
         return dataset.unlabelled(view.caseIndex(), view.seed(), mirrored.source())
                 .transformed(mirrored::of);
     }
 
     private TrainingSample eightBitSample(View view, Crop patch) {
-        if (!isMirrored(view)) {
-            return dataset.eightBitSample(view.caseIndex(), view.seed(), patch);
-        }
-        var mirrored = new MirroredPatch(frame(view), patch);
+        MirroredPatch mirrored = mirrored(view, patch);
         return dataset.eightBitSample(view.caseIndex(), view.seed(), mirrored.source())
                 .transformed(mirrored::of, mirrored::of);
     }
@@ -408,8 +401,7 @@ public final class SharedMasks {
         View view = views.get(mask);
         FloatTensor image = dataset.sample(view.caseIndex(), view.seed()).image();
         return draftSampleOf(
-                new MaskUse(mask, 0),
-                run.draftGrid().of(isMirrored(view) ? frame(view).mirrored(image) : image));
+                new MaskUse(mask, 0), run.draftGrid().of(mirrored(view, whole()).of(image)));
     }
 
     /** Each image of a draft batch, [B, C, N, N], with its whole mask at the draft's size. Missing channels are blank. */

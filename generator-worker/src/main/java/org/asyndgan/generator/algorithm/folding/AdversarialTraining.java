@@ -20,6 +20,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.graph.NamedTensors;
@@ -194,7 +195,10 @@ final class AdversarialTraining {
 
     private FloatTensor forward(List<BatchId> batches, long version) {
         List<List<Row>> rows = batches.stream().map(rowsOf).toList();
-        GeneratorInput all = inputOf(rows.stream().flatMap(List::stream).toList());
+        GeneratorArchitecture architecture = run.generatorNetwork();
+        List<Condition> conditions =
+                rows.stream().flatMap(List::stream).map(Row::condition).toList();
+        var all = new GeneratorInput(architecture, conditions);
         passes.begin(batches);
         network.parameters().assign(versions.at(version));
         NamedTensors outputs = network.forward(all.tensors(), all.seeds());
@@ -206,15 +210,10 @@ final class AdversarialTraining {
                             rows.get(i).stream().map(Row::use).toList(),
                             rows.get(i).stream().map(Row::sent).toList(),
                             ofBatch.get(IMAGE).shape(),
-                            inputOf(rows.get(i)).penaltyGradient(ofBatch),
-                            (float) run.generatorNetwork().distanceFromDraft(ofBatch)));
+                            architecture.penaltyGradient(ofBatch),
+                            (float) architecture.distanceFromDraft(ofBatch)));
         }
         return outputs.get(IMAGE);
-    }
-
-    private GeneratorInput inputOf(List<Row> rows) {
-        return new GeneratorInput(
-                run.generatorNetwork(), rows.stream().map(Row::condition).toList());
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */

@@ -1,6 +1,5 @@
 package org.asyndgan.generator.algorithm.image;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -55,14 +54,5 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
     /** The seed of the dropout and noise of each image. */
     public long[] seeds() {
         return conditions.stream().mapToLong(Condition::seed).toArray();
-    }
-
-    /** Returns the gradient of the centre's own loss, which like the sites' is a mean over the batch. */
-    public NamedTensors penaltyGradient(NamedTensors outputs) {
-        List<NamedTensors> rows = new ArrayList<>();
-        for (int row = 0; row < conditions.size(); row++) {
-            rows.add(architecture.penaltyGradient(outputs.rows(row, row + 1)));
-        }
-        return NamedTensors.concatRows(rows).times(1.0 / rows.size());
     }
 }

@@ -82,11 +82,7 @@ public record Frame(int height, int width, int rows, int columns) {
         return around(inside(padded));
     }
 
-    /** Fills the padding of a square [C, rows, rows] with reflections of the image at its edges. */
-    public FloatTensor mirrored(FloatTensor padded) {
-        return hasPadding() ? new MirroredPatch(this, new Crop(0, 0, rows)).of(padded) : padded;
-    }
-
+    /** Fills the padding of a square mask with reflections of the image at its edges. */
     public LabelMap mirrored(LabelMap padded) {
         return hasPadding() ? new MirroredPatch(this, new Crop(0, 0, rows)).of(padded) : padded;
     }

@@ -17,7 +17,7 @@ class FrameTest {
         for (int row = 0; row < 9; row++) {
             assertThat(mirrored.slice(row, 1).toArray()).containsExactly(2, 2, 1, 1, 2, 2, 1, 1, 2);
         }
-        assertThat(frame.mirrored(padded.oneHot())).isEqualTo(mirrored.oneHot());
+
         assertThat(frame.cleared(mirrored)).isEqualTo(padded);
     }
 

@@ -16,7 +16,7 @@ public interface GeneratorArchitecture extends Architecture {
     NamedTensors inputs(Condition condition);
 
     /**
-     * Returns the gradient of a loss that the centre adds to the sites' losses, for one image. By default there is none.
+     * Returns the gradient of a loss that the centre adds to the sites' losses. Like theirs, it is a mean over one batch. By default there is none.
      *
      * @return by output name; it must not include {@link #IMAGE}
      */

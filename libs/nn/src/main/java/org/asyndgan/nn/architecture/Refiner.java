@@ -135,7 +135,7 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         int height = residual.dim(2);
         int width = residual.dim(3);
         float[] means = residual.toArray();
-        for (int c = 0; c < residual.dim(1); c++) {
+        for (int c = 0; c < residual.dim(0) * residual.dim(1); c++) {
             for (int top = 0; top < height; top += block) {
                 for (int left = 0; left < width; left += block) {
                     int first = (c * height + top) * width + left;
