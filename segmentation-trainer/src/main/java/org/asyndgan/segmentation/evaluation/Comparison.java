@@ -33,7 +33,6 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
  */
 public final class Comparison {
 
-    private final ExperimentSettings settings;
     private final RunSettings run;
     private final ResultFolder folder;
     private final SegmentationData real;
@@ -53,7 +52,7 @@ public final class Comparison {
 
     /** Compares on real samples that the caller has loaded for the settings' sites. */
     public Comparison(ExperimentSettings settings, ResultFolder folder, SegmentationData real) {
-        this.settings = settings;
+
         this.run = settings.run();
         this.folder = folder;
         this.real = real;

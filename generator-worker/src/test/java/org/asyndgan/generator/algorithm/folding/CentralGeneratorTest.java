@@ -67,12 +67,18 @@ public class CentralGeneratorTest {
         float w1 = 4 - 0.1f * noise * 0.5f;
         assertThat(network.parameters().values()).containsExactly(new float[] {3, w1}, within(1e-6f));
         assertThat(passes).hasSize(1);
+
+        generator.apply(fold(SECOND, 1, 1, 2));
+
+        // The average leaves out the initial weights.
+        float w2 = network.parameters().values()[1];
+        assertThat(w2).isNotEqualTo(w1);
         var condition = GeneratorInput.ofMask(generator.run(), MASK, MERCY, 0);
         assertThat(generator
                         .renderer()
                         .image(condition, MASK, generator.style(MERCY))
                         .at(0))
-                .isCloseTo((4 + w1) / 2, within(1e-6f));
+                .isCloseTo((w1 + w2) / 2, within(1e-6f));
     }
 
     @Test
