@@ -40,6 +40,7 @@ class RunPlannerTest {
         assertThat(plan(Map.of()))
                 .isEqualTo(Preset.DEFAULT
                         .settings()
+                        .with("maxStaleness", 18)
                         .with(Map.of(
                                 "image.channels",
                                 List.of("R:percentile", "G:percentile", "B:percentile"),

@@ -67,7 +67,7 @@ final class LesionSizeSplit {
 
     /** In mm³ for volumes, and in pixels for pictures. */
     private static double lesionSize(LoadedCase loaded) {
-        long count = loaded.label().size() - loaded.label().histogram()[0];
+        int count = loaded.label().size() - loaded.label().histogram()[0];
         return Arrays.stream(loaded.scan().spacing()).reduce((double) count, (a, b) -> a * b);
     }
 
