@@ -88,7 +88,7 @@ class LocalRunIT {
     @Test
     void aFinishedRunIsNotProlonged() {
         assertThat(TinyTraining.refused(resume("--steps=20"))).contains("steps 10, not 20");
-        assertThat(TinyTraining.refused(resume("--preset=large"))).contains("generator.width", "not 64");
+        assertThat(TinyTraining.refused(resume("--preset=large"))).contains("image.patch 64, not 128");
     }
 
     @Test
