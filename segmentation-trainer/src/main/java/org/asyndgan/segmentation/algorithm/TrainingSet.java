@@ -36,12 +36,13 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 : List.of(new TrainingSet(kind, List.of()));
     }
 
-    /** Returns every set, in the order of the table. */
+    /** Returns every set in the order of the table, except for the drafts, which need a finished run. */
     public static List<TrainingSet> all(List<String> sites) {
         List<TrainingSet> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             all.addAll(of(kind, sites));
         }
+        all.remove(DRAFT);
         return all;
     }
 
@@ -56,11 +57,10 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
      * Returns the sets with these names, in the order of the table.
      *
      * @param names {@code all} selects every set, and {@code sites} in place of a site's name selects every site
-     * @param sites the site names; must not be empty
+     * @param all the sets to choose from
      * @throws CodedException ADG-621 if a name is unknown
      */
-    public static List<TrainingSet> named(List<String> names, List<String> sites) {
-        List<TrainingSet> all = all(sites);
+    public static List<TrainingSet> named(List<String> names, List<TrainingSet> all) {
         for (String name : names) {
             if (all.stream().noneMatch(set -> set.matches(name))) {
                 throw new CodedException(

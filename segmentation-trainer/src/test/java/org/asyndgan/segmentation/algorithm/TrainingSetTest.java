@@ -12,7 +12,7 @@ class TrainingSetTest {
 
     @Test
     void isFoundByItsNameOrThatOfItsGroupInTheOrderOfTheTable() {
-        assertThat(TrainingSet.named(List.of("asyndgan+real-sites", "asyndgan", "real-sites"), SITES))
+        assertThat(TrainingSet.named(List.of("asyndgan+real-sites", "asyndgan", "real-sites"), TrainingSet.all(SITES)))
                 .extracting(TrainingSet::name)
                 .containsExactly("real-cs", "real-du", "asyndgan", "asyndgan+real-cs", "asyndgan+real-du");
     }
@@ -29,8 +29,8 @@ class TrainingSetTest {
 
     @Test
     void refusesAnUnknownName() {
-        assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
+        assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), TrainingSet.all(SITES)))
                 .hasMessageContainingAll(
-                        "real-xx", "real-all, real-cs, real-du, fedavg, draft, asyndgan, asyndgan+real-cs", "ADG-621");
+                        "real-xx", "real-all, real-cs, real-du, fedavg, asyndgan, asyndgan+real-cs", "ADG-621");
     }
 }

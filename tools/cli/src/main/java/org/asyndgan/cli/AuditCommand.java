@@ -37,7 +37,6 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFile;
@@ -94,17 +93,13 @@ public final class AuditCommand implements Runnable {
         RunFolder folder = RunFolder.existing(runs, name);
         LocalData data = LocalData.of(folder);
         PrintWriter out = spec.commandLine().getOut();
-        Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
+
         Map<SiteFolder, SiteDataset> datasets = new LinkedHashMap<>();
         for (SiteFolder site : data.sites()) {
-            SiteId id = new SiteId(site.name());
-            datasets.put(site, load(folder, data, site, folder.run()));
-            SharedMasks masks = SharedMasks.of(folder.run(), datasets.get(site), SiteSecret.read(folder.state(), id));
-            shared.put(id, (folder.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks).all());
+            datasets.put(site, data.loadAsShared(folder, site, folder.run()));
         }
         // The masks come first, because the attacks on images take much longer.
-        List<Attack> linkage =
-                attackMasks(folder.run(), DatasetPlan.of(folder.run(), shared), List.copyOf(datasets.values()), out);
+        List<Attack> linkage = attackMasks(folder.run(), data.datasetPlan(folder), List.copyOf(datasets.values()), out);
         ResultFolder results = new ResultFolder(folder.path());
         results.writeJson("linkage.json", linkage);
         Map<String, SiteAudit> audits = new TreeMap<>();
@@ -112,7 +107,7 @@ public final class AuditCommand implements Runnable {
             SiteDataset images = datasets.get(site);
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                SiteAudit audit = attack(folder, images, secret, run -> load(folder, data, site, run));
+                SiteAudit audit = attack(folder, images, secret, run -> data.loadAsShared(folder, site, run));
                 out.println(site.name());
                 audit.print(out);
                 audits.put(site.name(), audit);
@@ -126,11 +121,6 @@ public final class AuditCommand implements Runnable {
                             + " split column and train again.");
         }
         results.writeJson("audit.json", audits);
-    }
-
-    private static SiteDataset load(RunFolder folder, LocalData data, SiteFolder site, RunSettings run) {
-        SiteDataset images = data.load(site, run);
-        return folder.local().withholdsBody() ? images.withoutBody() : images;
     }
 
     /** Prints how the published masks compare with the real ones, and what they tell about membership. */

@@ -53,7 +53,7 @@ public final class SyntheticDataset {
      * @return false if the consumer has ended it early, by returning false
      */
     public boolean samples(Predicate<List<SyntheticSample>> consumer) {
-        Seed seed = new Seed(run.seed()).at("release");
+
         CaseRenderer renderer = generator.renderer();
         int count = plan.masks().stream().mapToInt(CaseMask::depth).sum();
         Writer writer = new Writer(count, consumer);
@@ -61,12 +61,16 @@ public final class SyntheticDataset {
             DatasetPlan.Case one = plan.cases().get(number);
             writer.slice = 0;
             writer.view = one.mask().fieldOfView();
-            if (!renderer.render(
-                    one.mask(), generator.style(one.style()), seed.at("noise").at(number), writer::add)) {
+            if (!renderer.render(one.mask(), generator.style(one.style()), noise(run, number), writer::add)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The seed of the images of a case, by its position in the plan. */
+    public static Seed noise(RunSettings run, int number) {
+        return new Seed(run.seed()).at("release").at("noise").at(number);
     }
 
     /** Says what follows from a withheld slice order, from partial labels, or from sites that are left out. */

@@ -4,9 +4,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.worker.SiteSecret;
+import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
@@ -19,6 +24,7 @@ import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 
 /** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
@@ -112,5 +118,23 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
     /** Reads a site's cases into memory, as its worker does. */
     public SiteDataset load(SiteFolder site, RunSettings run) {
         return SiteDataset.load(site, run.classTable(), run.dataset());
+    }
+
+    /** Reads a site's cases, without their body masks if the run withholds those. */
+    public SiteDataset loadAsShared(RunFolder of, SiteFolder site, RunSettings run) {
+        SiteDataset images = load(site, run);
+        return of.local().withholdsBody() ? images.withoutBody() : images;
+    }
+
+    /** Makes the masks of a run's synthetic data set again, which can take minutes. */
+    public DatasetPlan datasetPlan(RunFolder of) {
+        RunSettings run = of.run();
+        Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
+        for (SiteFolder site : sites()) {
+            SiteId id = new SiteId(site.name());
+            SharedMasks masks = SharedMasks.of(run, loadAsShared(of, site, run), SiteSecret.read(of.state(), id));
+            shared.put(id, (of.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks).all());
+        }
+        return DatasetPlan.of(run, shared);
     }
 }

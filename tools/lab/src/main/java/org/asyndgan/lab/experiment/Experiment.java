@@ -41,14 +41,13 @@ public final class Experiment {
         }
         RunSettings run = settings.run();
         Comparison comparison = new Comparison(settings, folder, sets);
-        var sources = new SyntheticSources(settings, folder, comparison.real(), sets);
+        var sources = new SyntheticSources(settings, folder, comparison.real());
         LongConsumer progress =
                 step -> observer.progress("steps", step, run.segmentation().steps(), "");
         List<UNetScore> scores = new ArrayList<>();
         for (TrainingSet set : sets) {
-            List<TrainingSample> synthetic = set.synthetic()
-                    .map(source -> sources.synthetic(source, observer))
-                    .orElse(List.of());
+            List<TrainingSample> synthetic =
+                    set.synthetic().map(source -> sources.synthetic(observer)).orElse(List.of());
             observer.stage("U-Net on " + set.name());
             UNetScore score = set.equals(TrainingSet.FEDAVG)
                     ? comparison.cached(set, () -> FederatedTraining.score(run, comparison, progress))

@@ -61,9 +61,8 @@ public final class ExperimentCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), draft (no refiner),"
-                            + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
+            description = "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), "
+                    + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(
@@ -99,7 +98,7 @@ public final class ExperimentCommand implements Runnable {
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + data);
             ExperimentSettings settings = settings(planner, plane, screen);
-            List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
+            List<TrainingSet> sets = TrainingSet.named(trainOn, TrainingSet.all(settings.sites()));
             ResultFolder folder = new ResultFolder(out);
             Experiment experiment = new Experiment(settings, folder);
             folder.requireSettings(describe(settings));
@@ -120,7 +119,7 @@ public final class ExperimentCommand implements Runnable {
         return described;
     }
 
-    private static void print(List<UNetScore> scores, Screen screen) {
+    static void print(List<UNetScore> scores, Screen screen) {
         ScoreTable table = new ScoreTable(scores);
         Utility utility = Utility.of(scores);
         String text = String.join(

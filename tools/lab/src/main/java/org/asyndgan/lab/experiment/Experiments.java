@@ -4,10 +4,10 @@ import org.asyndgan.cli.Asyndgan;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The entry point of {@code asyndgan experiment} and {@code gaussians}. */
+/** The entry point of the commands that measure the method. */
 @Command(
         name = "asyndgan",
-        subcommands = {ExperimentCommand.class, GaussiansCommand.class, GuardsCommand.class})
+        subcommands = {ExperimentCommand.class, CompareCommand.class, GaussiansCommand.class, GuardsCommand.class})
 public final class Experiments {
 
     public static void main(String[] arguments) {

@@ -6,9 +6,6 @@ import java.util.Map;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
-import org.asyndgan.generator.algorithm.dataset.MaskProgress;
-import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -58,7 +55,7 @@ public final class InProcessTraining implements AutoCloseable {
     }
 
     /** Trains up to a step, and reports the progress of each stage. */
-    void runTo(long last, ExperimentObserver observer) {
+    private void runTo(long last, ExperimentObserver observer) {
         for (long step = central.version().step() + 1; step <= last; step++) {
             runTo(step);
             long draftSteps = central.state().draftSteps();
@@ -76,18 +73,6 @@ public final class InProcessTraining implements AutoCloseable {
         observer.note("Generating the data set");
         List<SyntheticSample> samples = loops.publishSamples();
         warnings.stream().distinct().forEach(observer::note);
-        return inEightBits(samples);
-    }
-
-    /** Generates the data set that the run would publish if it ended now. Training can go on. */
-    List<TrainingSample> generate() {
-        var planner = new DatasetPlanner(run, central.masks(), MaskProgress.NONE);
-        List<SyntheticSample> samples = new ArrayList<>();
-        new SyntheticDataset(central, planner).samples(samples::addAll);
-        return inEightBits(samples);
-    }
-
-    private static List<TrainingSample> inEightBits(List<SyntheticSample> samples) {
         return samples.stream()
                 .map(sample -> sample.toTrainingSample().inEightBits())
                 .toList();

@@ -3,8 +3,6 @@ package org.asyndgan.lab.experiment;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.ContactSheet;
@@ -17,12 +15,11 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 
-/** Trains an experiment's generator. Finished data sets are cached in the folder. */
+/** Trains an experiment's generator. The finished data set is cached in the folder. */
 final class SyntheticSources {
 
     private static final int SHEET_ROWS = 5;
@@ -35,57 +32,38 @@ final class SyntheticSources {
     private final RunSettings run;
     private final ResultFolder folder;
     private final SegmentationData real;
-    private final Set<TrainingSet> wanted;
 
-    /** The synthetic samples of all {@code sets} come from one training of AsynDGAN. */
-    SyntheticSources(ExperimentSettings settings, ResultFolder folder, SegmentationData real, List<TrainingSet> sets) {
+    SyntheticSources(ExperimentSettings settings, ResultFolder folder, SegmentationData real) {
         this.settings = settings;
         this.run = settings.run();
         this.folder = folder;
         this.real = real;
-        this.wanted = sets.stream().flatMap(set -> set.synthetic().stream()).collect(Collectors.toSet());
     }
 
-    /** Returns the samples of a set's {@linkplain TrainingSet#synthetic source}. */
-    List<TrainingSample> synthetic(TrainingSet source, ExperimentObserver observer) {
-        if (isMissing(source)) {
+    /** Returns the synthetic samples. */
+    List<TrainingSample> synthetic(ExperimentObserver observer) {
+        if (Files.notExists(folder.path().resolve(samplesFile()))) {
             observer.stage("Training the generator");
             try (InProcessTraining training = asyndgan()) {
                 training.denoiserVerdicts().forEach(observer::note);
-                storeMissingSets(training, observer);
+                store(training.finish(observer));
             }
         }
-        byte[][] stored = folder.find(fileOf(source), byte[][].class).orElseThrow();
+        byte[][] stored = folder.find(samplesFile(), byte[][].class).orElseThrow();
         return new LazyList<>(stored.length, i -> SampleFile.decode(stored[i], run));
     }
 
-    private void storeMissingSets(InProcessTraining training, ExperimentObserver observer) {
-        if (isMissing(TrainingSet.DRAFT)) {
-            // After its first step, the refiner still changes almost nothing.
-            training.runTo(run.draftSteps() + 1, observer);
-            store(TrainingSet.DRAFT, training.generate());
-        }
-        if (isMissing(TrainingSet.ASYNDGAN)) {
-            store(TrainingSet.ASYNDGAN, training.finish(observer));
-        }
-    }
-
-    private boolean isMissing(TrainingSet source) {
-        return wanted.contains(source) && !Files.exists(folder.path().resolve(fileOf(source)));
-    }
-
-    private String fileOf(TrainingSet source) {
-        return "pairs/" + source.name() + "-seed" + run.seed() + ".json";
+    private String samplesFile() {
+        return "pairs/asyndgan-seed" + run.seed() + ".json";
     }
 
     /** Writes the samples, and a contact sheet with real images above synthetic ones. */
-    private void store(TrainingSet source, List<TrainingSample> samples) {
+    private void store(List<TrainingSample> samples) {
         List<List<TrainingSample>> bands =
                 List.of(EvenlySpaced.of(real.training(), SHEET_CANDIDATES), EvenlySpaced.of(samples, SHEET_CANDIDATES));
-        String sheet = "sheets/" + source.name() + "-seed" + run.seed() + ".png";
+        String sheet = "sheets/asyndgan-seed" + run.seed() + ".png";
         folder.write(sheet, file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
-        folder.writeJson(
-                fileOf(source), samples.stream().map(SampleFile::encode).toList());
+        folder.writeJson(samplesFile(), samples.stream().map(SampleFile::encode).toList());
     }
 
     private InProcessTraining asyndgan() {

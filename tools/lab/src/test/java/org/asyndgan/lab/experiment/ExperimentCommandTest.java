@@ -17,6 +17,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.lab.bench.Squares;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +108,34 @@ class ExperimentCommandTest {
         assertThat(out.toString().replace("|", ""))
                 .containsPattern("a  draft .*\\)  0  [1-9]\\d+  100")
                 .containsPattern("b  refiner .*\\)  100 ");
+    }
+
+    @Test
+    void comparesAFinishedRunWithTheDraftsOfItsOwnImages() {
+        Squares.write(folder.resolve("noisy/a"), 16, 20, new SplittableRandom(1));
+        String[] train = {
+            "train",
+            "--data=" + folder.resolve("noisy"),
+            "--runs=" + folder,
+            "--run=r",
+            "--accept=all",
+            runFile(
+                    """
+                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "width": 4}, "segmentation": {"steps": 1}}""")
+        };
+        assertThat(Asyndgan.commandLine(train).execute(train)).isZero();
+        RunFolder run = RunFolder.existing(folder, "r");
+
+        run(0, "compare", "--runs=" + folder, "--run=r");
+
+        assertThat(run.path().resolve("baselines/unets/draft-seed1.json")).isNotEmptyFile();
+        assertThat(CompareCommand.drafts(run, LocalData.of(run)))
+                .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
+                    assertThat(draft.labels()).isEqualTo(refined.labels());
+                    // Three steps of the refiner change an image far less than other noise would.
+                    assertThat(draft.image().plus(-1, refined.image()).norm())
+                            .isStrictlyBetween(0.0, 0.02 * draft.image().norm());
+                });
     }
 
     @Test

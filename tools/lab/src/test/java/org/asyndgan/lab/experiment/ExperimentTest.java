@@ -14,22 +14,18 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -74,12 +70,11 @@ class ExperimentTest {
                         tuple("real-east", 4),
                         tuple("real-west", 4),
                         tuple("fedavg", 8),
-                        tuple("draft", 32),
                         tuple("asyndgan", 32),
                         tuple("asyndgan+real-east", 36),
                         tuple("asyndgan+real-west", 36));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
-        assertThat(observer.stages()).hasSize(8 + 1).doesNotHaveDuplicates();
+        assertThat(observer.stages()).hasSize(7 + 1).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html")).content().contains("site west, both", "</html>");
 
         assertThat(folder.resolve("a/sheets/asyndgan-seed1.png")).isNotEmptyFile();
@@ -109,33 +104,6 @@ class ExperimentTest {
                 .containsExactlyElementsOf(LongStream.range(0, 40).boxed().toList());
     }
 
-    private SyntheticSources sources(TrainingSet... sets) {
-        TestSites.write(folder.resolve("data"), "north", 8);
-        run = run.with("generator.samples", 25);
-        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), /* isRegrouped= */ false);
-        return new SyntheticSources(
-                settings, results("a"), SegmentationData.load(run, data().sites(), settings.sites()), List.of(sets));
-    }
-
-    @Test
-    void draftsTheMasksOfTheGansDataSet() {
-        SyntheticSources sources = sources(TrainingSet.DRAFT, TrainingSet.ASYNDGAN);
-
-        List<TrainingSample> drafts = sources.synthetic(TrainingSet.DRAFT, observer);
-
-        assertThat(drafts)
-                .extracting(TrainingSample::labels)
-                .hasSize(25)
-                .isEqualTo(sources.synthetic(TrainingSet.ASYNDGAN, observer).stream()
-                        .map(TrainingSample::labels)
-                        .toList());
-        for (TrainingSample sample : drafts) {
-            FloatTensor means = sample.classMeans();
-            assertThat(LabelMap.generate(16, 16, 2, p -> means.at(p) > 0 ? 1 : 0))
-                    .isEqualTo(sample.labels());
-        }
-    }
-
     @Test
     void skipsFinishedGansAndUNets() throws IOException {
         run("a", "fedavg", "asyndgan");
@@ -153,7 +121,7 @@ class ExperimentTest {
     void givesTheSameResultWhateverElseIsTrained() {
         List<UNetScore> alone = run("a", "asyndgan");
 
-        assertThat(run("b", "real-all", "draft", "asyndgan")).containsAll(alone);
+        assertThat(run("b", "real-all", "asyndgan")).containsAll(alone);
     }
 
     @Test
@@ -253,7 +221,8 @@ class ExperimentTest {
 
     private List<UNetScore> run(String out, String... sets) {
         var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), /* isRegrouped= */ false);
-        return new Experiment(settings, results(out)).run(TrainingSet.named(List.of(sets), settings.sites()), observer);
+        return new Experiment(settings, results(out))
+                .run(TrainingSet.named(List.of(sets), TrainingSet.all(settings.sites())), observer);
     }
 
     private DatasetFolder data() {
