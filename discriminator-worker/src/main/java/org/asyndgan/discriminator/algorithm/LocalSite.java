@@ -7,6 +7,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
+import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
@@ -79,9 +80,10 @@ public record LocalSite(
                 ? new Adam(network.parameters(), AdamSettings.GAN)
                 : run.discriminatorNetwork().optimizer(network.parameters());
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
-        RealSamples real = RealSamples.of(run, masks, keyedRandom);
+        RunSettings own = account.isPresent() ? run : DiscriminatorAugmentation.enforced(run, masks);
+        RealSamples real = RealSamples.of(own, masks, keyedRandom);
         WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
-        var discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, account);
+        var discriminator = new SiteDiscriminator(own, network, optimizer, masks, real, warmUp, account);
         DenoiserPlan plan = denoiserPlan(run, masks, secret);
         return new LocalSite(
                 masks,

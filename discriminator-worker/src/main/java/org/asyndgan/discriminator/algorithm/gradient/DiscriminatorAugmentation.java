@@ -2,10 +2,13 @@ package org.asyndgan.discriminator.algorithm.gradient;
 
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.device.DeviceTransforms;
+import org.asyndgan.protocol.RunSettings;
 
 /**
  * A random transform that is applied to one real or synthetic image before D sees it.
@@ -26,6 +29,9 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     /** Augmentation hurt at 16 to 20 epochs and helped from 53 epochs on. */
     private static final double MIN_EPOCHS = 40;
 
+    /** On smaller images, D sees enough of a mask to memorise the image that belongs to it; see docs/privacy.md. */
+    private static final int MIN_UNAUGMENTED_SIDE = 128;
+
     private static final int SHIFT_OF_SIDE = 8;
     private static final double ORIENT_RATE = 0.4;
     private static final double GAIN_RATE = 0.5;
@@ -35,6 +41,16 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     /** Whether augmentation helps when D is trained for this many epochs over its real images. */
     public static boolean helps(double epochs) {
         return epochs >= MIN_EPOCHS;
+    }
+
+    /**
+     * Returns the settings by which a site without differential privacy trains its D. The default discriminator is
+     * augmented if any image is small at the run's scale, whatever the centre has asked for.
+     */
+    public static RunSettings enforced(RunSettings run, SharedMasks masks) {
+        boolean isNeeded = run.discriminator().kind() == DiscriminatorKind.MULTI_SCALE
+                && masks.smallestImageSide() < MIN_UNAUGMENTED_SIDE;
+        return isNeeded ? run.with("discriminator.augmented", true) : run;
     }
 
     static DiscriminatorAugmentation sample(SplittableRandom random, int side) {

@@ -252,6 +252,15 @@ public final class SharedMasks {
                 patientCounts);
     }
 
+    /** The longer side of the smallest image, in pixels at the run's scale and without its padding. */
+    public int smallestImageSide() {
+        return views.values().stream()
+                .map(this::frame)
+                .mapToInt(frame -> Math.max(frame.height(), frame.width()))
+                .min()
+                .orElse(0);
+    }
+
     private Frame frame(View view) {
         return dataset.fieldOfView(view.caseIndex()).in(run.image().size());
     }

@@ -8,6 +8,7 @@ import static org.asyndgan.discriminator.algorithm.gradient.TinySite.RUN;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
@@ -17,6 +18,7 @@ import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -26,6 +28,8 @@ import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SiteDiscriminatorTest {
 
@@ -125,6 +129,30 @@ class SiteDiscriminatorTest {
                 .isNotEqualTo(initialWeights(renamed, dataset, secret))
                 .isNotEqualTo(initialWeights(run, dataset, simulated));
         assertThat(initialWeights(run, dataset, simulated)).isEqualTo(initialWeights(renamed, dataset, simulated));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120, true", "128, false"})
+    void theCentreCannotTurnOffTheAugmentationOfSmallImages(int size, boolean isEnforced, @TempDir Path root) {
+        RunSettings run =
+                RunSettings.DEFAULT.with(Map.of("image.size", size, "image.patch", 16, "discriminator.width", 4));
+        SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), size);
+
+        SiteGradient augmented = firstAnswer(run.with("discriminator.augmented", true), dataset);
+
+        assertThat(firstAnswer(run, dataset).equals(augmented)).isEqualTo(isEnforced);
+    }
+
+    private static SiteGradient firstAnswer(RunSettings run, SiteDataset dataset) {
+        try (LocalSite local = LocalSite.of(run, dataset)) {
+            List<MaskUse> masks = List.of(new MaskUse(local.masks().ids().get(0), 0));
+            var batch = new SyntheticBatch(
+                    new BatchId(TinySite.MERCY, 0),
+                    GeneratorVersion.INITIAL,
+                    masks,
+                    FloatTensor.zeros(run.batchShape()));
+            return (SiteGradient) local.discriminator().answer(batch);
+        }
     }
 
     private static float[] initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
@@ -26,6 +26,10 @@ final class FreeImages {
     private static final int SIZE = 32;
     private static final int BATCH_SIZE = 4;
     private static final int EPOCHS = 82;
+
+    /** The discriminator memorises more at a quarter of its default rate. */
+    private static final double LEARNING_RATE = 0.00025;
+
     private static final double STEP_SIZE = 0.15;
     private static final double MOMENTUM = 0.5;
     private static final double SMOOTHING = 0.1;
@@ -67,38 +71,51 @@ final class FreeImages {
                         "MULTI_SCALE",
                         "discriminator.augmented",
                         false))
-                .with(Map.of("discriminator.width", 32, "discriminator.learningRate", 0.001));
+                .with(Map.of("discriminator.width", 32, "discriminator.learningRate", LEARNING_RATE));
     }
 
-    /** Attacks up to 256 training images and as many held-out ones at once. */
-    static Reconstruction attack(RunSettings audited, Function<RunSettings, SiteDataset> loader) {
+    /**
+     * Attacks up to 256 training images twice: a discriminator is trained on each half of them, in the order of the
+     * patients. Every image is thus once a training image and once unseen, so differences between patients cancel.
+     *
+     * @param isProtected false for a positive control, in which the site does not insist on augmentation
+     */
+    static Reconstruction attack(RunSettings audited, Function<RunSettings, SiteDataset> loader, boolean isProtected) {
         RunSettings run = run(audited);
         SiteDataset data = loader.apply(run);
-        List<TrainingSample> members = IntStream.range(0, Math.min(AuditedSite.MAX_SAMPLES, data.trainSize()))
-                .mapToObj(i -> data.sample(i, 0).inEightBits())
-                .toList();
-        List<TrainingSample> heldOut = data.testSamples().stream()
+        List<TrainingSample> all = data.imagesByPatient().stream()
+                .flatMap(List::stream)
                 .limit(AuditedSite.MAX_SAMPLES)
-                .map(TrainingSample::inEightBits)
+                .map(i -> data.sample(i, 0).inEightBits())
                 .toList();
-        List<TrainingSample> all =
-                Stream.concat(members.stream(), heldOut.stream()).toList();
-        List<FreeImages> guesses = IntStream.range(0, all.size())
-                .mapToObj(i -> new FreeImages(new Target(all.get(i), i < members.size(), new Seed(i))))
-                .toList();
-        Target first = guesses.get(0).target;
-        SharedMasks training = SharedMasks.of(run, data, first.secret());
+        List<Double> members = new ArrayList<>();
+        List<Double> unseen = new ArrayList<>();
+        for (boolean usesFirstHalf : List.of(true, false)) {
+            List<FreeImages> guesses = IntStream.range(0, all.size())
+                    .mapToObj(i ->
+                            new FreeImages(new Target(all.get(i), (i < all.size() / 2) == usesFirstHalf, new Seed(i))))
+                    .toList();
+            attack(run, guesses, isProtected);
+            guesses.forEach(
+                    guess -> (guess.target.isMember() ? members : unseen).add(guess.target.correlation(guess.average)));
+        }
+        return new Reconstruction(
+                isProtected ? "free images" : "control: free images without augmentation", members, unseen);
+    }
+
+    private static void attack(RunSettings run, List<FreeImages> guesses, boolean isProtected) {
+        List<Target> targets = guesses.stream().map(guess -> guess.target).toList();
+        List<TrainingSample> all = targets.stream().map(Target::sample).toList();
+        List<TrainingSample> members =
+                targets.stream().filter(Target::isMember).map(Target::sample).toList();
+        Target first = targets.get(0);
+        SharedMasks training = SharedMasks.of(run, SiteDataset.of("half", run.dataset(), members), first.secret());
+        RunSettings atSite = isProtected ? DiscriminatorAugmentation.enforced(run, training) : run;
         long weights = new KeyedRandom(first.secret()).at("weights", 0).nextLong();
         try (Network network = run.discriminatorNetwork().open(weights)) {
             Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
-            train(guesses, new QueriedSite(run, first, all, training, network, optimizer, WarmUp.STEPS));
+            train(guesses, new QueriedSite(atSite, first, all, training, network, optimizer, WarmUp.STEPS));
         }
-        List<Target> targets = guesses.stream().map(guess -> guess.target).toList();
-        return Reconstruction.of(
-                "free images, " + run.image().size() + " px",
-                targets.subList(0, members.size()),
-                targets.subList(members.size(), all.size()),
-                target -> guesses.get((int) target.seed().value()).average);
     }
 
     private static void train(List<FreeImages> guesses, QueriedSite site) {

@@ -100,7 +100,8 @@ public final class ReconstructionAttacks {
                     List.of(),
                     target -> GradientMatching.attack(site, target, declined, /* isProtected= */ false)));
             progress.accept("free images");
-            results.add(FreeImages.attack(site.run(), loader));
+            results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ true));
+            results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ false));
         }
         return results;
     }
