@@ -790,7 +790,7 @@ class SiteWorkerIT {
         assertThat(names).hasSize(PAIRS);
         for (int i = 0; i < names.size(); i++) {
             byte[] labels = published.get(names.get(i)).labels().toArray();
-            var mask = read.mask(i, 0);
+            var mask = read.sample(i, 0).labels();
             assertThat(IntStream.range(0, labels.length).filter(p -> mask.at(p) != labels[p]))
                     .isEmpty();
             assertThat(mask.histogram()[1]).isPositive();

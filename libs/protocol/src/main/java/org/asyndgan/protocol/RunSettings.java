@@ -559,7 +559,8 @@ public record RunSettings(
             @Help("Number of feature maps in the discriminator's first convolution") int width,
             @Help("Number of strided convolutions in a PATCH discriminator") int layers,
             @Help("Learning rate of the discriminators; sites use at least 0.0001") double learningRate,
-            @Help("Augment all discriminator inputs to reduce overfitting") boolean augmented) {
+            @Help("Augment all discriminator inputs to reduce overfitting; sites insist on it for small images")
+                    boolean augmented) {
 
         public DiscriminatorSettings {
             requireRange("discriminator.width", width, 1, 256);

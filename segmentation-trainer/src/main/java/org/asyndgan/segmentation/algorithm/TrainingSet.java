@@ -2,7 +2,6 @@ package org.asyndgan.segmentation.algorithm;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -94,13 +93,9 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         return String.join("+", ownSites);
     }
 
-    /** Returns the purely synthetic set whose samples this one uses, if any. */
-    public Optional<TrainingSet> synthetic() {
-        return switch (kind) {
-            case REAL_ALL, OWN, FEDAVG -> Optional.empty();
-            case DRAFT, ASYNDGAN -> Optional.of(this);
-            case BOTH -> Optional.of(ASYNDGAN);
-        };
+    /** Whether the U-Net sees synthetic samples, if only in its pre-training. */
+    public boolean usesSynthetic() {
+        return kind == Kind.DRAFT || kind == Kind.ASYNDGAN || kind == Kind.BOTH;
     }
 
     /** What a U-Net is trained on. */

@@ -77,8 +77,7 @@ public final class Comparison {
     /**
      * Trains a U-Net on a training set other than {@link TrainingSet#FEDAVG}, and returns its score.
      *
-     * @param synthetic the samples of the set's {@linkplain TrainingSet#synthetic source}, the same in every call; empty
-     *     if it has none
+     * @param synthetic the set's synthetic samples, the same in every call for one set; empty if it uses none
      * @param steps receives the number of each step, from 1, and before them those of a pre-training that is not
      *     reused; an exception thrown by it aborts training
      */
@@ -124,7 +123,7 @@ public final class Comparison {
         if (set.kind().isPerSite()) {
             return LazyList.concat(set.ownSites().stream().map(real::training).toList());
         }
-        return set.synthetic().isPresent() ? synthetic : real.training();
+        return set.usesSynthetic() ? synthetic : real.training();
     }
 
     /** The samples that select a U-Net's weights. A single site has only its own, also in pre-training. */
@@ -172,7 +171,7 @@ public final class Comparison {
     private static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
         RunSettings run = settings.run();
         long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
-        if (sets.stream().anyMatch(set -> set.synthetic().isPresent())) {
+        if (sets.stream().anyMatch(set -> set.usesSynthetic())) {
             int side = run.patchSize();
             bytes += run.samples(settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
             int rows = run.batchSize() * settings.sites().size();

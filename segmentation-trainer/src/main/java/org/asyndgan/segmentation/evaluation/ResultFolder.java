@@ -90,7 +90,7 @@ public record ResultFolder(Path path) {
         });
     }
 
-    public <T> Optional<T> find(String name, Class<T> type) {
+    private <T> Optional<T> find(String name, Class<T> type) {
         Path file = path.resolve(name);
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();

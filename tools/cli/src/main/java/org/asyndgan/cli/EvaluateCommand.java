@@ -189,7 +189,7 @@ public final class EvaluateCommand implements Runnable {
                         "Training the U-Net “" + kind.label() + "”" + (kind.isPerSite() ? " of " + set.owner() : ""));
                 scores.add(comparison.score(
                         set,
-                        set.synthetic().isPresent() ? samples : List.of(),
+                        set.usesSynthetic() ? samples : List.of(),
                         step -> screen.progress("steps", step, total, "")));
             }
         }

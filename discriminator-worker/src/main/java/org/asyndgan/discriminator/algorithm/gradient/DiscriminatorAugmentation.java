@@ -30,7 +30,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     private static final double MIN_EPOCHS = 40;
 
     /** On smaller images, D sees enough of a mask to memorise the image that belongs to it; see docs/privacy.md. */
-    private static final int MIN_UNAUGMENTED_SIDE = 128;
+    private static final int MIN_UNAUGMENTED_AREA = 128 * 128;
 
     private static final int SHIFT_OF_SIDE = 8;
     private static final double ORIENT_RATE = 0.4;
@@ -49,7 +49,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
      */
     public static RunSettings enforced(RunSettings run, SharedMasks masks) {
         boolean isNeeded = run.discriminator().kind() == DiscriminatorKind.MULTI_SCALE
-                && masks.smallestImageSide() < MIN_UNAUGMENTED_SIDE;
+                && masks.smallestImageArea() < MIN_UNAUGMENTED_AREA;
         return isNeeded ? run.with("discriminator.augmented", true) : run;
     }
 

@@ -252,11 +252,11 @@ public final class SharedMasks {
                 patientCounts);
     }
 
-    /** The longer side of the smallest image, in pixels at the run's scale and without its padding. */
-    public int smallestImageSide() {
+    /** The area of the smallest image, in pixels at the run's scale and without its padding. */
+    public int smallestImageArea() {
         return views.values().stream()
                 .map(this::frame)
-                .mapToInt(frame -> Math.max(frame.height(), frame.width()))
+                .mapToInt(frame -> frame.height() * frame.width())
                 .min()
                 .orElse(0);
     }

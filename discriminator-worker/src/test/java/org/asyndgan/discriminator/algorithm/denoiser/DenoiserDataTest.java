@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.fixture.MaskOverlap;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
@@ -22,8 +23,8 @@ class DenoiserDataTest {
         for (int i = 0; i < 20; i++) {
             TrainingSample warped = DenoiserData.warped(sample, random);
             LabelMap bright = LabelMap.generate(64, 64, 2, p -> warped.image().at(p) > 0 ? 1 : 0);
-            assertThat(warped.labels().dice(bright)).isGreaterThan(0.98);
-            overlap += warped.labels().dice(labels) / 20;
+            assertThat(MaskOverlap.dice(warped.labels(), bright)).isGreaterThan(0.98);
+            overlap += MaskOverlap.dice(warped.labels(), labels) / 20;
         }
 
         // Displacements of about 3 pixels cost a disc of radius 12 about a sixth of its overlap.

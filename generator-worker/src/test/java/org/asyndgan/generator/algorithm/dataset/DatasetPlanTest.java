@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
+import org.asyndgan.fixture.MaskOverlap;
 import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
@@ -65,7 +66,7 @@ class DatasetPlanTest {
         DatasetPlan plan = DatasetPlan.of(PICTURES.with("generator.samples", 40), Map.of(MERCY, real));
 
         assertThat(plan.masks()).allSatisfy(mask -> assertThat(real)
-                .allMatch(patient -> patient.labels().dice(mask.slice(0)) < 0.95));
+                .allMatch(patient -> MaskOverlap.dice(patient.labels(), mask.slice(0)) < 0.95));
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.Seed;
+import org.asyndgan.fixture.MaskOverlap;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
@@ -36,7 +37,7 @@ class MaskModelTest {
 
         assertThat(mixed).doesNotHaveDuplicates();
         for (LabelMap mask : mixed) {
-            assertThat(HEADS).allMatch(real -> lesion(real).dice(lesion(mask)) < 0.97);
+            assertThat(HEADS).allMatch(real -> MaskOverlap.dice(lesion(real), lesion(mask)) < 0.97);
         }
     }
 

@@ -346,12 +346,7 @@ public final class SiteDataset {
         return Crop.centred(image.height(), image.width(), settings.imageSize());
     }
 
-    /** Returns only the labels of {@link #sample}, for the same index and seed. */
-    public LabelMap mask(int index, long seed) {
-        return train.get(index).labels(window(index, seed));
-    }
-
-    /** Returns a patch of {@link #mask(int, long)}, without decoding the rest. */
+    /** Returns a patch of the labels of {@link #sample}, without decoding the rest. */
     public LabelMap mask(int index, long seed, Crop patch) {
         return train.get(index).labels(window(index, seed).then(patch));
     }

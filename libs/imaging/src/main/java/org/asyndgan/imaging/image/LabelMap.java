@@ -140,17 +140,6 @@ public final class LabelMap {
         return counts;
     }
 
-    /** The Dice coefficient of the foreground with a map of the same size, class by class; 1 if both are empty. */
-    public double dice(LabelMap other) {
-        int agreeing = 0;
-        int marked = 0;
-        for (int p = 0; p < indices.length; p++) {
-            agreeing += at(p) > 0 && at(p) == other.at(p) ? 1 : 0;
-            marked += (at(p) > 0 ? 1 : 0) + (other.at(p) > 0 ? 1 : 0);
-        }
-        return marked == 0 ? 1 : 2.0 * agreeing / marked;
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof LabelMap that

@@ -187,7 +187,7 @@ class BurnedInTextTest {
         SiteDataset data = SiteDataset.load(SiteFolder.open(site), new ClassTable(List.of(0, 1)), settings);
         coverage = data.bodyCoverage();
         return IntStream.range(0, data.trainSize())
-                .mapToObj(i -> data.mask(i, 0))
+                .mapToObj(i -> data.sample(i, 0).labels())
                 .toList();
     }
 

@@ -125,10 +125,11 @@ class CaseCacheTest {
 
     @Test
     void followsAChangedLabelMap() {
-        assertThat(load(site(), SETTINGS).mask(0, 0).histogram()[2]).isPositive();
+        assertThat(load(site(), SETTINGS).sample(0, 0).labels().histogram()[2]).isPositive();
 
         assertThat(load(site().with(LabelMapping.parse(List.of("2=1"))), SETTINGS)
-                        .mask(0, 0)
+                        .sample(0, 0)
+                        .labels()
                         .histogram()[2])
                 .isZero();
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,7 +94,8 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
-                assertThat(site.mask(1, seed)).isEqualTo(site.sample(1, seed).labels());
+                LabelMap labels = site.sample(1, seed).labels();
+                assertThat(site.mask(1, seed, Crop.whole(labels))).isEqualTo(labels);
             }
         }
 
@@ -225,7 +227,7 @@ class SiteDatasetTest {
         TestImages.grey(root.resolve("images/a.png"), 32, new int[1024]);
         TestImages.grey(root.resolve("labels/a.png"), 32, label);
 
-        LabelMap mask = load(settings(8, Fit.RESIZE, "grey:none")).mask(0, 0);
+        LabelMap mask = load(settings(8, Fit.RESIZE, "grey:none")).sample(0, 0).labels();
 
         assertThat(mask.histogram()).containsExactly(63, 1);
         assertThat(mask.at(5 * 8 + 5)).isEqualTo(1);

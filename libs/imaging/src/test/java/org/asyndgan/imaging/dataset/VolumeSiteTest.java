@@ -206,7 +206,8 @@ class VolumeSiteTest {
         SiteDataset data = load(new DatasetSettings(SIDE, Fit.CROP, 0, List.of(Modality.parse("MR")), 1, plane, false));
 
         assertThat(data.trainSize()).isEqualTo(3 * SLICES);
-        assertThat(data.mask(1, 0)).isEqualTo(data.mask(1 + SLICES, 0));
+        assertThat(data.sample(1, 0).labels())
+                .isEqualTo(data.sample(1 + SLICES, 0).labels());
         assertThat(inspection().findings().stream().anyMatch(line -> line.contains("cut as acquired")))
                 .isEqualTo(isAnotherPlane);
     }
@@ -316,8 +317,8 @@ class VolumeSiteTest {
         SiteDataset data =
                 load(new DatasetSettings(SIDE, Fit.CROP, 0, List.of(Modality.parse("CT")), 1, Plane.AXIAL, true));
 
-        assertThat(data.mask(1, 0).histogram()).containsExactly(AREA - 144, 140, 4);
-        assertThat(data.withoutBody().mask(1, 0).histogram()).containsExactly(AREA - 4, 0, 4);
+        assertThat(data.sample(1, 0).labels().histogram()).containsExactly(AREA - 144, 140, 4);
+        assertThat(data.withoutBody().sample(1, 0).labels().histogram()).containsExactly(AREA - 4, 0, 4);
         assertThat(data.withoutBody().sample(1, 0).image())
                 .isEqualTo(data.sample(1, 0).image());
     }

@@ -1,6 +1,7 @@
 package org.asyndgan.kafka.link;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -46,6 +47,9 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
 
     /** Limits the masks in the producer's buffer, which a broker can still collect after a pause or a decline. */
     static final int MASKS_PER_WRITE = 64;
+
+    /** A batch ends the wait at once. Polling more often only costs CPU time, which adds up if sites share a machine. */
+    private static final Duration BATCH_WAIT = Duration.ofMillis(100);
 
     private final Topics topics;
     private final SiteId site;
@@ -197,7 +201,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         watch.check();
         Topic<SyntheticBatch> batches = topics.synthetic(site);
         List<Delivery> deliveries = new ArrayList<>();
-        var next = inbox.poll(LogReader.MOMENT, gap -> {
+        var next = inbox.poll(BATCH_WAIT, gap -> {
             if (gap.topic().equals(batches.name()) && !isOnlyAMarker(gap)) {
                 deliveries.add(new Missed(gap.next() - 1));
             }

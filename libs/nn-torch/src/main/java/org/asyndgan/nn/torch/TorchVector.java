@@ -48,12 +48,6 @@ final class TorchVector implements StoredVector {
     }
 
     @Override
-    public StoredVector copy() {
-        return libtorch.call(
-                () -> new TorchVector(libtorch, layout, open, numbers().clone(), content));
-    }
-
-    @Override
     public void updateAverage(StoredVector latest, double keep) {
         libtorch.run(() -> numbers().lerp_(((TorchVector) latest).numbers(), new Scalar(1 - keep)));
         content = new Object();

@@ -34,11 +34,6 @@ final class HeapVector implements StoredVector {
     }
 
     @Override
-    public StoredVector copy() {
-        return new HeapVector(asArray().clone(), content);
-    }
-
-    @Override
     public void updateAverage(StoredVector latest, double keep) {
         float[] own = asArray();
         float[] other = latest.asArray();

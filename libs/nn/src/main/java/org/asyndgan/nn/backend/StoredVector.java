@@ -14,9 +14,6 @@ public interface StoredVector extends AutoCloseable {
      */
     float[] asArray();
 
-    /** An independent copy; the caller closes it. */
-    StoredVector copy();
-
     /** Updates an exponential moving average: this ← keep · this + (1 − keep) · latest. */
     void updateAverage(StoredVector latest, double keep);
 

@@ -53,7 +53,6 @@ class StoredVectorTest {
         FloatTensor y = network.forward(masks(), 5);
 
         parameters.assign(stored);
-        parameters.assign(stored.copy());
 
         // A change would invalidate the forward pass, and the backward pass would throw.
         assertThat(network.inputGradient(y).shape()).containsExactly(1, 2, 16, 16);

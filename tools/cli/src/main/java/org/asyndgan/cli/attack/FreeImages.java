@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
@@ -75,32 +77,42 @@ final class FreeImages {
     }
 
     /**
-     * Attacks up to 256 training images twice: a discriminator is trained on each half of them, in the order of the
+     * Attacks up to 256 training images twice: a discriminator is trained on each half of the
      * patients. Every image is thus once a training image and once unseen, so differences between patients cancel.
      *
      * @param isProtected false for a positive control, in which the site does not insist on augmentation
      */
     static Reconstruction attack(RunSettings audited, Function<RunSettings, SiteDataset> loader, boolean isProtected) {
         RunSettings run = run(audited);
-        SiteDataset data = loader.apply(run);
-        List<TrainingSample> all = data.imagesByPatient().stream()
-                .flatMap(List::stream)
-                .limit(AuditedSite.MAX_SAMPLES)
-                .map(i -> data.sample(i, 0).inEightBits())
-                .toList();
+        List<List<TrainingSample>> patients = patients(SharedMasks.of(run, loader.apply(run), new byte[16]));
         List<Double> members = new ArrayList<>();
         List<Double> unseen = new ArrayList<>();
-        for (boolean usesFirstHalf : List.of(true, false)) {
-            List<FreeImages> guesses = IntStream.range(0, all.size())
-                    .mapToObj(i ->
-                            new FreeImages(new Target(all.get(i), (i < all.size() / 2) == usesFirstHalf, new Seed(i))))
-                    .toList();
+        for (int half = 0; half < 2; half++) {
+            List<FreeImages> guesses = new ArrayList<>();
+            for (int patient = 0; patient < patients.size(); patient++) {
+                for (TrainingSample sample : patients.get(patient)) {
+                    guesses.add(new FreeImages(new Target(sample, patient % 2 == half, new Seed(guesses.size()))));
+                }
+            }
             attack(run, guesses, isProtected);
             guesses.forEach(
                     guess -> (guess.target.isMember() ? members : unseen).add(guess.target.correlation(guess.average)));
         }
         return new Reconstruction(
                 isProtected ? "free images" : "control: free images without augmentation", members, unseen);
+    }
+
+    /** Returns some images of each patient. Those of a single patient must stand in for several. */
+    private static List<List<TrainingSample>> patients(SharedMasks masks) {
+        List<List<Integer>> all = List.copyOf(masks.imagesByPatient());
+        List<List<Integer>> chosen =
+                EvenlySpaced.of(all.size() > 1 ? all : LazyList.partition(all.get(0), 1), AuditedSite.MAX_SAMPLES);
+        List<List<String>> ids = masks.idsOfCases();
+        return chosen.stream()
+                .map(images -> EvenlySpaced.of(images, AuditedSite.MAX_SAMPLES / chosen.size()).stream()
+                        .map(image -> masks.wholeSample(ids.get(image).get(0)))
+                        .toList())
+                .toList();
     }
 
     private static void attack(RunSettings run, List<FreeImages> guesses, boolean isProtected) {

@@ -29,7 +29,7 @@ import org.asyndgan.protocol.SyntheticBatch;
 /**
  * An attacker's view of a real {@link SiteDiscriminator}: it takes 8-bit images and returns 8-bit gradients.
  *
- * <p>It favours the attacker in three ways. It has no copy check or answer limit. It accepts the mask of a held-out
+ * <p>It favours the attacker in three ways. It has no copy check, answer limit or enforced augmentation. It accepts the mask of a held-out
  * target, so that the same attack gives the null baseline. Finally, the attacker may choose when the site trains on the
  * target, which a real centre cannot even observe.
  */

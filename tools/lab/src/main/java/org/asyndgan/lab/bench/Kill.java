@@ -28,14 +28,6 @@ record Kill(String victim, Phase phase, long at, Duration delay, boolean isGrace
     private static final int MAX_UNET_STEP = 100;
     private static final int MAX_DELAY_MILLIS = 100;
 
-    static Kill sigkill(String victim, Phase phase, long at) {
-        return new Kill(victim, phase, at, Duration.ZERO, false);
-    }
-
-    static Kill sigterm(String victim, Phase phase, long at) {
-        return new Kill(victim, phase, at, Duration.ZERO, true);
-    }
-
     /** Lengthens each phase of a run just enough for its share of {@code count} kills. */
     static TinyRun withRoomFor(TinyRun run, int count, long stepsPerKill) {
         long draft = Phase.DRAFT.shareOf(count) * stepsPerKill + QUIET_STEPS;

@@ -60,19 +60,11 @@ final class PatchCommand implements Runnable {
 
     private InProcessTraining open(int size) {
         DatasetFolder folder = DatasetFolder.open(data);
-        Map<String, Object> overrides = Map.of(
-                "image.size",
-                size,
-                "draft.steps",
-                1,
-                "draft.siteSteps",
-                1,
-                "generator.realMasks",
-                true,
-                "discriminator.augmented",
-                false);
+        // A site may insist on augmenting the small images, so both sizes get it.
+        Map<String, Object> overrides = Map.of("image.size", size, "discriminator.augmented", true);
         RunSettings run = new RunPlanner(Preset.DEFAULT, overrides)
-                .plan(DatasetSummary.of(folder).profile(), false);
+                .plan(DatasetSummary.of(folder).profile(), false)
+                .with(Map.of("draft.steps", 1, "draft.siteSteps", 1, "generator.realMasks", true));
         LocalSite site = LocalSite.of(run, SiteDataset.load(folder.sites().get(0), run.classTable(), run.dataset()));
         CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site.masks()).orElseThrow();
         var training = new InProcessTraining(

@@ -46,7 +46,7 @@ public final class CompareCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "Those of experiment, and draft (the data set without the refiner). Default: all.")
+            description = "real-all, real-sites, fedavg, asyndgan+real-sites, or draft (no refiner). Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Override
@@ -59,7 +59,10 @@ public final class CompareCommand implements Runnable {
         scores.add(UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json")));
         LocalData data = LocalData.of(folder);
         List<TrainingSet> choices = new ArrayList<>(TrainingSet.all(data.siteNames()));
-        choices.set(choices.indexOf(TrainingSet.ASYNDGAN), TrainingSet.DRAFT);
+        choices.remove(TrainingSet.ASYNDGAN);
+        if (!generator(folder).weights().draftTensors().isEmpty()) {
+            choices.add(TrainingSet.DRAFT);
+        }
         var comparison = Comparison.ofBaselines(
                 run, data.folder(), data.summary(), folder.path().resolve("baselines"));
         try (Screen screen = Screen.open()) {
@@ -79,14 +82,15 @@ public final class CompareCommand implements Runnable {
         }
     }
 
+    private static GeneratorFile generator(RunFolder folder) {
+        return GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
+    }
+
     /** Generates the data set again, from the same masks and noise, but with an untrained refiner, which adds nothing. */
     static List<TrainingSample> drafts(RunFolder folder, LocalData data) {
-        GeneratorFile file = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
+        GeneratorFile file = generator(folder);
         RunSettings run = file.run();
-        if (file.weights().draftTensors().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "Run " + run.name() + " has no drafts; choose other sets with --train-on");
-        }
+
         List<DatasetPlan.Case> cases = data.datasetPlan(folder).cases();
         List<byte[]> samples = new ArrayList<>();
         try (CaseRenderer trained = CaseRenderer.open(run, file.schedule(), file.weights());

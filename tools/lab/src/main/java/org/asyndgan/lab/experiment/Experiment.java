@@ -2,10 +2,21 @@ package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.cli.ContactSheet;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -20,13 +31,21 @@ import org.asyndgan.segmentation.evaluation.Utility;
 /** Runs a {@link Comparison} of some training sets, and writes its report and tables. */
 public final class Experiment {
 
+    private static final int SHEET_ROWS = 5;
+    private static final int SHEET_CANDIDATES = 200;
+
+    /** The paper's ten sites have three or four patients each. */
+    private static final DenoiserGuard SMALL_SITE_GUARD = new DenoiserGuard(2, /* restrainsTraining= */ true);
+
     private final ExperimentSettings settings;
+    private final RunSettings run;
     private final ResultFolder folder;
 
     /** Fails with ADG-620 if a patient has both training and test cases. */
     public Experiment(ExperimentSettings settings, ResultFolder folder) {
         settings.data().sites().forEach(Comparison::requireDisjointPatients);
         this.settings = settings;
+        this.run = settings.run();
         this.folder = folder;
     }
 
@@ -39,15 +58,14 @@ public final class Experiment {
         if (sets.contains(TrainingSet.FEDAVG)) {
             FederatedTraining.requireMemory(settings);
         }
-        RunSettings run = settings.run();
+
         Comparison comparison = new Comparison(settings, folder, sets);
-        var sources = new SyntheticSources(settings, folder, comparison.real());
+
         LongConsumer progress =
                 step -> observer.progress("steps", step, run.segmentation().steps(), "");
         List<UNetScore> scores = new ArrayList<>();
         for (TrainingSet set : sets) {
-            List<TrainingSample> synthetic =
-                    set.synthetic().map(source -> sources.synthetic(observer)).orElse(List.of());
+            List<TrainingSample> synthetic = set.usesSynthetic() ? synthetic(comparison.real(), observer) : List.of();
             observer.stage("U-Net on " + set.name());
             UNetScore score = set.equals(TrainingSet.FEDAVG)
                     ? comparison.cached(set, () -> FederatedTraining.score(run, comparison, progress))
@@ -57,6 +75,38 @@ public final class Experiment {
         }
         write(scores);
         return scores;
+    }
+
+    /** Returns the synthetic samples, and trains the generator first unless the folder has them. */
+    private List<TrainingSample> synthetic(SegmentationData real, ExperimentObserver observer) {
+        String file = "pairs/asyndgan-seed" + run.seed() + ".json";
+        byte[][] stored = folder.computeIfAbsent(file, byte[][].class, () -> generate(real, observer));
+        return new LazyList<>(stored.length, i -> SampleFile.decode(stored[i], run));
+    }
+
+    /** Returns the encoded samples of a new generator, and writes a contact sheet with real images above them. */
+    private byte[][] generate(SegmentationData real, ExperimentObserver observer) {
+        observer.stage("Training the generator");
+        List<LocalSite> sites = settings.siteFolders().stream().map(this::open).toList();
+        try (var training = new InProcessTraining(run, CentralGenerator.network(run), sites, Map.of())) {
+            training.denoiserVerdicts().forEach(observer::note);
+            List<TrainingSample> samples = training.finish(observer);
+            List<List<TrainingSample>> bands = List.of(
+                    EvenlySpaced.of(real.training(), SHEET_CANDIDATES), EvenlySpaced.of(samples, SHEET_CANDIDATES));
+            String sheet = "sheets/asyndgan-seed" + run.seed() + ".png";
+            folder.write(sheet, file -> ContactSheet.write(file, bands, SHEET_ROWS, run));
+            return samples.stream().map(SampleFile::encode).toArray(byte[][]::new);
+        }
+    }
+
+    private LocalSite open(SiteFolder files) {
+        LocalSite site = LocalSite.of(run, SiteDataset.load(files, run.classTable(), run.dataset()));
+        return site.with(site.denoiserPlan().with(guard(settings)));
+    }
+
+    /** The rules under which the experiment's sites train their denoisers. */
+    static DenoiserGuard guard(ExperimentSettings settings) {
+        return settings.isRegrouped() ? SMALL_SITE_GUARD : DenoiserGuard.STANDARD;
     }
 
     private void write(List<UNetScore> scores) {

@@ -158,6 +158,6 @@ public final class ExperimentCommand implements Runnable {
         List<SiteProfile> profiles = settings.sites().stream()
                 .map(settings.summary().profile().sites()::get)
                 .toList();
-        return RunPlanner.denoisers(settings.run(), profiles, SyntheticSources.guard(settings));
+        return RunPlanner.denoisers(settings.run(), profiles, Experiment.guard(settings));
     }
 }

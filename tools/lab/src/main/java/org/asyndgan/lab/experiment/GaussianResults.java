@@ -25,14 +25,6 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
     /** Each bin holds four of the 256 levels of a sample. */
     private static final int BINS = 64;
 
-    public String verdict() {
-        double ours = distances(ASYNDGAN).getAverage();
-        return "AsynDGAN’s distance to the true mixture is "
-                + TextTable.decimal(ours / distances(POOLED).getAverage(), 2)
-                + " times Syn-All’s, and the best single site’s is " + TextTable.decimal(bestSubset() / ours, 1)
-                + " times AsynDGAN’s.";
-    }
-
     public TextTable table() {
         List<List<String>> rows = new ArrayList<>();
         for (String gan : samples.keySet()) {
@@ -52,7 +44,6 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
                 "Three Gaussians, three sites, one generator",
                 List.of(
                         Html.note("Site 1 holds N(-3, 2), site 2 N(1, 1), site 3 N(3, 0.5): mean and variance."),
-                        Html.verdict(verdict()),
                         Html.heading("Densities of the first seed"),
                         Html.grid(samples.keySet().stream().map(this::chart).toList()),
                         Html.heading("Distances to the true mixture"),
@@ -76,13 +67,5 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
 
     DoubleSummaryStatistics distances(String gan) {
         return samples.get(gan).stream().mapToDouble(Mixture.PAPER::wasserstein).summaryStatistics();
-    }
-
-    double bestSubset() {
-        return samples.keySet().stream()
-                .filter(gan -> gan.startsWith(SUBSET))
-                .mapToDouble(gan -> distances(gan).getAverage())
-                .min()
-                .orElseThrow();
     }
 }

@@ -37,7 +37,7 @@ public final class GaussiansCommand implements Runnable {
         Engine.useThreads(1);
         try (Screen screen = Screen.open()) {
             GaussianResults results = Gaussians.run(steps, seeds, screen);
-            screen.stage(results.verdict());
+
             results.table().markdown().lines().forEach(screen::note);
             screen.stage("The figure is in " + folder.writeText("gaussians.html", results.html()));
         }

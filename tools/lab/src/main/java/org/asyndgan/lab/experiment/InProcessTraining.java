@@ -54,9 +54,9 @@ public final class InProcessTraining implements AutoCloseable {
         loops.runTo(step);
     }
 
-    /** Trains up to a step, and reports the progress of each stage. */
-    private void runTo(long last, ExperimentObserver observer) {
-        for (long step = central.version().step() + 1; step <= last; step++) {
+    /** Trains to the last step and returns the synthetic samples, quantised to 8 bits. */
+    public List<TrainingSample> finish(ExperimentObserver observer) {
+        for (long step = central.version().step() + 1; step <= run.steps(); step++) {
             runTo(step);
             long draftSteps = central.state().draftSteps();
             if (step <= draftSteps) {
@@ -65,11 +65,6 @@ public final class InProcessTraining implements AutoCloseable {
                 observer.progress("steps", step - draftSteps, run.steps() - draftSteps, "");
             }
         }
-    }
-
-    /** Trains to the last step and returns the synthetic samples, quantised to 8 bits. */
-    public List<TrainingSample> finish(ExperimentObserver observer) {
-        runTo(run.steps(), observer);
         observer.note("Generating the data set");
         List<SyntheticSample> samples = loops.publishSamples();
         warnings.stream().distinct().forEach(observer::note);

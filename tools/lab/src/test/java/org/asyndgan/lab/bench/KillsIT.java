@@ -25,16 +25,16 @@ class KillsIT {
 
     /** Kills in every stage. Each SIGTERM leaves a snapshot, from which the SIGKILL after it recovers. */
     private static final List<Kill> KILLS = List.of(
-            Kill.sigterm("site-west", Phase.DENOISER, 1),
-            Kill.sigterm(WorkerCommands.GENERATOR, Phase.DRAFT, 5),
-            Kill.sigterm("site-east", Phase.DRAFT, 5),
-            Kill.sigkill(WorkerCommands.GENERATOR, Phase.DRAFT, 20),
-            Kill.sigkill("site-west", Phase.DRAFT, 20),
-            Kill.sigkill(WorkerCommands.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
-            Kill.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 20),
-            Kill.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 20),
-            Kill.sigterm(WorkerCommands.SEGMENTER, Phase.UNET, 1),
-            Kill.sigkill(WorkerCommands.SEGMENTER, Phase.UNET, 100));
+            Kills.sigterm("site-west", Phase.DENOISER, 1),
+            Kills.sigterm(WorkerCommands.GENERATOR, Phase.DRAFT, 5),
+            Kills.sigterm("site-east", Phase.DRAFT, 5),
+            Kills.sigkill(WorkerCommands.GENERATOR, Phase.DRAFT, 20),
+            Kills.sigkill("site-west", Phase.DRAFT, 20),
+            Kills.sigkill(WorkerCommands.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
+            Kills.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 20),
+            Kills.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 20),
+            Kills.sigterm(WorkerCommands.SEGMENTER, Phase.UNET, 1),
+            Kills.sigkill(WorkerCommands.SEGMENTER, Phase.UNET, 100));
 
     @TempDir
     Path root;

@@ -27,12 +27,12 @@ class TorchKillsIT {
 
     /** With both sites down the run cannot end before one of them has recovered. */
     private static final List<Kill> KILLS = List.of(
-            Kill.sigkill("site-west", Phase.DENOISER, 1),
-            Kill.sigterm(WorkerCommands.GENERATOR, Phase.DRAFT, 5),
-            Kill.sigkill(WorkerCommands.GENERATOR, Phase.DRAFT, 15),
-            Kill.sigkill(WorkerCommands.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
-            Kill.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 25),
-            Kill.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 25));
+            Kills.sigkill("site-west", Phase.DENOISER, 1),
+            Kills.sigterm(WorkerCommands.GENERATOR, Phase.DRAFT, 5),
+            Kills.sigkill(WorkerCommands.GENERATOR, Phase.DRAFT, 15),
+            Kills.sigkill(WorkerCommands.GENERATOR, Phase.REFINER, DRAFT_STEPS + 10),
+            Kills.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 25),
+            Kills.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 25));
 
     @TempDir
     Path root;

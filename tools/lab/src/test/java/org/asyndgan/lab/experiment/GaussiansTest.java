@@ -34,8 +34,9 @@ class GaussiansTest {
         assertThat(results.samples().keySet())
                 .containsExactly("Syn-All", "Syn-Subset-1", "Syn-Subset-2", "Syn-Subset-3", "AsynDGAN");
         // A part of the command's default steps is enough to beat every site alone.
-        assertThat(results.bestSubset() / results.distances("AsynDGAN").getAverage())
-                .isGreaterThan(2);
+        assertThat(List.of("Syn-Subset-1", "Syn-Subset-2", "Syn-Subset-3"))
+                .allSatisfy(site -> assertThat(results.distances(site).getAverage())
+                        .isGreaterThan(2 * results.distances("AsynDGAN").getAverage()));
         assertThat(results.html()).contains("aria-label=\"AsynDGAN\"", "Wasserstein-1", "</html>");
     }
 }

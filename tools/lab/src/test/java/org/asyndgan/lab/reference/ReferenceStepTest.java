@@ -249,7 +249,8 @@ class ReferenceStepTest {
             for (int p = 0; p < values.length; p++) {
                 values[p] = window.of(grey[p]);
             }
-            samples.add(new TrainingSample(FloatTensor.adopt(values, image.shape()), raw.mask(i, 0)));
+            samples.add(new TrainingSample(
+                    FloatTensor.adopt(values, image.shape()), raw.sample(i, 0).labels()));
         }
         return SiteDataset.of(raw.site(), settings, samples);
     }
