@@ -111,7 +111,7 @@ def train(network, loss):
                 direction = gradient.lerp(velocity.lerp_(gradient, 0.1), 0.9)
                 weights[name] -= 0.015 * schedule * orthogonalize(direction.flatten(1)).view_as(direction)
             for name, weight in weights.items():
-                average[name].lerp_(weight, max(0.02, 1 / (step + 1)))
+                average[name].lerp_(weight, max(0.02, 1 / (1 + step / 8)))
     results.update({"change." + name: weights[name].detach() - initial[name] for name in weights})
     results.update({"average." + name: average[name] - initial[name] for name in weights})
     return {"losses": torch.tensor(losses), **{name: tensor.flatten()[::STRIDE] for name, tensor in results.items()}}

@@ -28,7 +28,7 @@ public record DenoiserPlan(
     public static final int MAX_WIDTH = 64;
 
     /** The average, a snapshot of four vectors, and the checkpoints of up to 25,600 steps. */
-    private static final int SPARE_VECTORS = 1 + 4 + 9;
+    private static final int SPARE_VECTORS = 1 + 4 + 10;
 
     /** Returns the plan with another guard, for experiments. */
     public DenoiserPlan with(DenoiserGuard other) {

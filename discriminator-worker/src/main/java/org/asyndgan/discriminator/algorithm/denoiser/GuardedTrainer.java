@@ -27,13 +27,13 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * ratio says little, because patients differ in difficulty. A training of fewer steps has its baseline at its end.
  *
  * <p><b>The check.</b> The last averaged weights within that limit must pass the {@link MemorisationCheck}. If they fail,
- * those of the steps …, 400, 200 and 100 are tried in turn.
+ * those of the steps …, 400, 200, 100 and 50 are tried in turn. Weights up to step 100 are their own baseline.
  *
  * <p>Deterministic: each step has its own secret seed. Not thread-safe.
  */
 final class GuardedTrainer implements AutoCloseable {
 
-    static final int BASELINE_STEP = 100;
+    static final long BASELINE_STEP = 100;
     static final int PROBE_INTERVAL = 50;
     static final double MAX_ERROR_GROWTH = 1.2;
 
@@ -68,7 +68,7 @@ final class GuardedTrainer implements AutoCloseable {
     private double baselineRatio;
     private boolean isStopped;
 
-    /** Not saved in a snapshot, because it follows from the first checkpoint. */
+    /** Not saved in a snapshot, because it follows from the checkpoints. */
     private Optional<Attack> onBaseline = Optional.empty();
 
     GuardedTrainer(DenoiserPlan plan) {
@@ -90,7 +90,7 @@ final class GuardedTrainer implements AutoCloseable {
         return isStopped;
     }
 
-    /** Whether any weights are left to check. A stopped training has none only if it diverged before its baseline. */
+    /** Whether any weights are left to check. A stopped training has none only if it diverged before step 50. */
     boolean hasCheckpoint() {
         return !checkpoints.isEmpty();
     }
@@ -108,7 +108,7 @@ final class GuardedTrainer implements AutoCloseable {
         double loss = learner.learn(batch, data.classWeights(), random);
         if (!Double.isFinite(optimizer.step((double) steps() / maxSteps))) {
             isStopped = true;
-        } else if (steps() == maxSteps || (steps() >= BASELINE_STEP && steps() % PROBE_INTERVAL == 0)) {
+        } else if (steps() == maxSteps || steps() % PROBE_INTERVAL == 0) {
             isStopped = !keepUnlessOverfitted() || steps() == maxSteps;
         }
         return loss;
@@ -118,13 +118,13 @@ final class GuardedTrainer implements AutoCloseable {
         float[] weights = optimizer.averagedWeights();
         probed.network().parameters().assign(weights);
         double ratio = error(split.heldOut()) / error(split.training());
-        if (checkpoints.isEmpty()) {
+        if (steps() <= BASELINE_STEP) {
             // Without a finite ratio the rule could never stop the training, so it stops at the next probe.
             baselineRatio = Double.isFinite(ratio) ? ratio : 0;
         } else if (plan.guard().restrainsTraining() && !(ratio < MAX_ERROR_GROWTH * baselineRatio)) {
             return false;
         }
-        checkpoints.keySet().removeIf(step -> step % BASELINE_STEP != 0 || Long.bitCount(step / BASELINE_STEP) != 1);
+        checkpoints.keySet().removeIf(step -> Long.bitCount(step / PROBE_INTERVAL) != 1);
         checkpoints.put(steps(), weights);
         return true;
     }
@@ -154,15 +154,17 @@ final class GuardedTrainer implements AutoCloseable {
     /** Attacks one checkpoint of a stopped training. Returns the result once one has passed, or none is left to try. */
     Optional<TrainedDenoiser> check() {
         if (onBaseline.isEmpty()) {
-            onBaseline = Optional.of(attack(checkpoints.firstEntry().getValue()));
+            onBaseline =
+                    Optional.of(attack(checkpoints.floorEntry(BASELINE_STEP).getValue()));
             return Optional.empty();
         }
         Map.Entry<Long, float[]> latest = checkpoints.lastEntry();
-        boolean isBaseline = checkpoints.size() == 1;
+        boolean isBaseline = latest.getKey() <= BASELINE_STEP;
         Attack attack = isBaseline ? onBaseline.get() : attack(latest.getValue());
         var check = new MemorisationCheck(attack.scores(), onBaseline.get().scores());
-        if (!check.passes() && !isBaseline && plan.guard().restrainsTraining()) {
+        if (!check.passes() && checkpoints.size() > 1 && plan.guard().restrainsTraining()) {
             checkpoints.remove(latest.getKey());
+            onBaseline = isBaseline ? Optional.empty() : onBaseline;
             return Optional.empty();
         }
         FloatTensor weights = FloatTensor.adopt(latest.getValue(), latest.getValue().length);

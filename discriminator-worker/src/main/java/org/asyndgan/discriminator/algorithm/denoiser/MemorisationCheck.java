@@ -16,7 +16,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Score;
  * same gap early in the training. That allowance is capped, because the early weights may have memorised too.
  *
  * @param checked the scores of the weights in question
- * @param baseline the scores of the first checkpoint
+ * @param baseline the scores of an early checkpoint
  */
 public record MemorisationCheck(Scores checked, Scores baseline) {
 

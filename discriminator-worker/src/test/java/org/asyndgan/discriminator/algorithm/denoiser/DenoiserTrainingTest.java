@@ -8,9 +8,12 @@ import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.plan;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
@@ -27,6 +30,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +66,27 @@ class DenoiserTrainingTest {
         assertThat(trained.steps()).isLessThan(5000);
         assertThat(trained.keptStep()).isLessThan(trained.steps());
         assertThat(trained.check().checked().training().correlation()).isLessThan(0.25);
+    }
+
+    @Test
+    void fallsBackToStepFiftyIfTheBaselineItselfFails() {
+        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 100), patients(10)))) {
+            while (!trainer.isStopped()) {
+                trainer.train();
+            }
+            Snapshot<GuardedTrainer.State> trained = trainer.snapshot();
+            float[] broken = trained.tensor("checkpoint.100").clone();
+            Arrays.fill(broken, Float.NaN);
+            trainer.restore(trained.with("checkpoint.100", () -> broken));
+
+            TrainedDenoiser kept = Stream.generate(trainer::check)
+                    .flatMap(Optional::stream)
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(kept.keptStep()).isEqualTo(50);
+            assertThat(kept.check().passes()).isTrue();
+        }
     }
 
     @Test

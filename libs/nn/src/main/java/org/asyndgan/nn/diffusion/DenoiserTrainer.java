@@ -30,8 +30,10 @@ public final class DenoiserTrainer {
     private static final AdamSettings ADAM = new AdamSettings(0.9, 0.99, 1e-8);
     private static final double WARM_UP_STEPS = 30;
 
-    /** The average is uniform over the first 50 steps, and exponential afterwards. */
-    private static final double AVERAGED_STEPS = 50;
+    /** The share of the steps so far that the average spans. Early weights change too fast to be averaged for longer. */
+    private static final double AVERAGED_SHARE = 0.125;
+
+    private static final double MAX_AVERAGED_STEPS = 50;
 
     private static final String WEIGHTS = "weights";
     private static final String AVERAGE = "average";
@@ -69,7 +71,7 @@ public final class DenoiserTrainer {
         double schedule = Math.min(1, Math.min(steps / WARM_UP_STEPS, 1.5 * (1 - progress)));
         optimizer.step(schedule * ADAM_RATE);
         try (StoredVector latest = parameters.stored()) {
-            average.updateAverage(latest, 1 - 1 / Math.min((double) steps, AVERAGED_STEPS));
+            average.updateAverage(latest, 1 - 1 / Math.min(1 + AVERAGED_SHARE * (steps - 1), MAX_AVERAGED_STEPS));
         }
         parameters.zeroGradients();
         return norm;

@@ -37,6 +37,23 @@ class DenoiserTrainerTest {
     }
 
     @Test
+    void theAverageKeepsUpWithAShortTraining() {
+        try (var network = new DenoisingNetwork(SMALL, 1)) {
+            var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+            int count = network.parameters().count();
+            FloatTensor initial = FloatTensor.adopt(network.parameters().values(), count);
+
+            trainUntil(40, network, trainer);
+
+            FloatTensor latest = FloatTensor.adopt(network.parameters().values(), count);
+            FloatTensor average = FloatTensor.adopt(trainer.averagedWeights(), count);
+            double lag =
+                    latest.plus(-1, average).norm() / latest.plus(-1, initial).norm();
+            assertThat(lag).isBetween(0.01, 0.35);
+        }
+    }
+
+    @Test
     void leavesTheWeightsAloneIfTheGradientIsNotFinite() {
         try (var network = new DenoisingNetwork(SMALL, 1)) {
             var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
