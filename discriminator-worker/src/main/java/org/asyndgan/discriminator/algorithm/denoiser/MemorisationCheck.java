@@ -67,7 +67,7 @@ public record MemorisationCheck(Scores checked, Scores baseline) {
         return String.format(
                 Locale.ROOT,
                 "Reconstructions correlate %.2f with training patients and %.2f with held-out ones. Relative to the"
-                        + " start of the training, that is a gap of %.2f (limit %.2f) and an error ratio of %.2f"
+                        + " weights of step 100 or earlier, that is a gap of %.2f (limit %.2f) and an error ratio of %.2f"
                         + " (limit %.2f). The worst patient has a gap of %.2f (limit %.2f), and the copy check finds %s copy.",
                 checked.training().correlation(),
                 checked.heldOut().correlation(),

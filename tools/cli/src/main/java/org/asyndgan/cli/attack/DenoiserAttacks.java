@@ -42,7 +42,7 @@ public final class DenoiserAttacks {
     private static final int MAX_TARGETS = 16;
     private static final int MAX_CANDIDATES = 48;
     private static final int MIN_CANDIDATES = 4;
-    private static final int REFERENCE_STEPS = 100;
+    private static final int REFERENCE_STEPS = 50;
 
     /** From σ = 2.9 to 0.5, where the noise hides the detail that a denoiser could know by heart. */
     private static final List<Integer> HIGH_NOISE = List.of(2, 3, 4, 5, 6);
