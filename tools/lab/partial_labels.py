@@ -1,4 +1,4 @@
-"""Writes two copies of heart_mr with partial training labels. Usage: partial_labels.py HEART_MR OUT"""
+"""Writes a copy of heart_mr with partial training labels. Usage: partial_labels.py HEART_MR OUT"""
 import shutil
 import sys
 from pathlib import Path
@@ -6,19 +6,17 @@ from pathlib import Path
 import nibabel
 import numpy
 
+RIGHT_VENTRICLE = 1
+NOT_ANNOTATED = 4
 
-def without_right_ventricle(labels):
-    labels[labels == 1] = 0
-
-
-def every_third_slice(labels):
-    labels[:, :, numpy.arange(labels.shape[2]) % 3 != 1] = 4
-
-
-for name, sites, change in [("rv", "*dijon", without_right_ventricle), ("third", "*", every_third_slice)]:
-    copy = shutil.copytree(sys.argv[1], Path(sys.argv[2], name), copy_function=shutil.copyfile)
-    for file in copy.glob(sites + "/labelsTr/*"):
-        volume = nibabel.load(file)
-        labels = numpy.array(volume.dataobj)
-        change(labels)
-        nibabel.save(nibabel.Nifti1Image(labels, volume.affine, volume.header), file)
+if len(sys.argv) != 3:
+    sys.exit(__doc__)
+copy = shutil.copytree(sys.argv[1], Path(sys.argv[2]), copy_function=shutil.copyfile)
+for file in copy.glob("*/labelsTr/*"):
+    volume = nibabel.load(file)
+    labels = numpy.array(volume.dataobj)
+    if file.parents[1].name.endswith("dijon"):
+        labels[labels == RIGHT_VENTRICLE] = 0
+    else:
+        labels[:, :, numpy.arange(labels.shape[2]) % 3 != 1] = NOT_ANNOTATED
+    nibabel.save(nibabel.Nifti1Image(labels, volume.affine, volume.header), file)
