@@ -48,15 +48,6 @@ public final class DiceCeLoss {
         return logLikelihood.plus(meanDice).times(-1).plus(1);
     }
 
-    /**
-     * Computes the loss of a batch and its gradient.
-     *
-     * @param classes the true class of each pixel, 0 … K − 1 or {@link #IGNORED}, in the order [B, H, W]
-     */
-    public static Result evaluate(FloatTensor logits, int[] classes) {
-        return evaluate(inputs -> ofProbabilities(inputs.get(LOGITS).softmax(), inputs), logits, classes);
-    }
-
     static Result evaluate(Loss loss, FloatTensor logits, int[] classes) {
         if (logits.rank() != 4 || logits.dim(1) < 2 || classes.length != logits.size() / logits.dim(1)) {
             throw new IllegalArgumentException("Logits " + logits + " must be [B, K, H, W] with at least 2 classes"

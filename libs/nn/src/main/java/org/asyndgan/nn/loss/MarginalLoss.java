@@ -15,7 +15,12 @@ import org.asyndgan.nn.graph.Value;
  */
 public record MarginalLoss(List<Map<Integer, Integer>> hosts) implements Loss {
 
-    /** Computes the loss of logits [B, K, H, W] and its gradient; see {@link DiceCeLoss#evaluate}. */
+    /**
+     * Computes the loss of logits [B, K, H, W] and its gradient.
+     *
+     * @param classes the true class of each pixel, 0 … K − 1 or {@link DiceCeLoss#IGNORED}, in the order [B, H, W]
+     * @param hosts as for the constructor, or empty if all images have all classes annotated
+     */
     public static DiceCeLoss.Result evaluate(FloatTensor logits, int[] classes, List<Map<Integer, Integer>> hosts) {
         return DiceCeLoss.evaluate(new MarginalLoss(hosts), logits, classes);
     }

@@ -20,7 +20,7 @@ import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.loss.DiceCeLoss;
+import org.asyndgan.nn.loss.MarginalLoss;
 import org.asyndgan.nn.loss.PatchLoss;
 import org.junit.jupiter.api.Test;
 
@@ -69,8 +69,9 @@ class GoldenTest {
         for (int i = 0; i < classes.length; i++) {
             classes[i] = (int) Math.floor((draws.at(i) + 1) * 1.5f);
         }
-        var loss = Loss.ofOneOutput(z -> DiceCeLoss.evaluate(z, classes).value(), z -> DiceCeLoss.evaluate(z, classes)
-                .gradient());
+        var loss = Loss.ofOneOutput(
+                z -> MarginalLoss.evaluate(z, classes, List.of()).value(),
+                z -> MarginalLoss.evaluate(z, classes, List.of()).gradient());
 
         try (var network = new UNet(1, 3, 4, 2).open(1)) {
             compare("unet", network, uniform(2, 4, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);

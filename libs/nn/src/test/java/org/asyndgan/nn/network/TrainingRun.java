@@ -1,6 +1,7 @@
 package org.asyndgan.nn.network;
 
 import java.util.Arrays;
+import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorKind;
@@ -8,7 +9,7 @@ import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.loss.DiceCeLoss;
+import org.asyndgan.nn.loss.MarginalLoss;
 import org.asyndgan.nn.loss.PatchLoss;
 
 /**
@@ -73,7 +74,8 @@ public final class TrainingRun {
         for (int i = 0; i < classes.length; i++) {
             classes[i] = masks.at(i) > 0 ? 1 : 0;
         }
-        u.accumulateGradients(DiceCeLoss.evaluate(u.forward(images), classes).gradient());
+        u.accumulateGradients(
+                MarginalLoss.evaluate(u.forward(images), classes, List.of()).gradient());
     }
 
     private static void stepAndClear(Adam adam, Network network) {

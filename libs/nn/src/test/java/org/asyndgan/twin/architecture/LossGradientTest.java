@@ -3,6 +3,7 @@ package org.asyndgan.twin.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -10,9 +11,9 @@ import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.graph.NamedTensors;
 import org.asyndgan.twin.kernel.CounterRandom;
 import org.asyndgan.twin.loss.AdversarialLoss;
-import org.asyndgan.twin.loss.DiceCeLoss;
 import org.asyndgan.twin.loss.DiscriminatorLoss;
 import org.asyndgan.twin.loss.Loss;
+import org.asyndgan.twin.loss.MarginalLoss;
 import org.asyndgan.twin.loss.PatchLoss;
 import org.asyndgan.twin.loss.ProjectionLoss;
 import org.asyndgan.twin.network.Network;
@@ -62,7 +63,8 @@ class LossGradientTest {
         DoubleTensor logits = logits(2, 3, 2, 3);
         int[] classes = {0, 1, 2, 2, 1, 0, 1, 1, 0, 0, 0, 2};
 
-        compare(logits, DiceCeLoss.evaluate(logits, classes).gradient(), z -> DiceCeLoss.evaluate(z, classes)
+        compare(logits, MarginalLoss.evaluate(logits, classes, List.of()).gradient(), z -> MarginalLoss.evaluate(
+                        z, classes, List.of())
                 .value());
     }
 
