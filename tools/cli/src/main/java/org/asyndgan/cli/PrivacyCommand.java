@@ -99,6 +99,9 @@ public final class PrivacyCommand implements Runnable {
                 out.println();
                 print(out, "patient", patients);
             }
+            out.printf("%nIn our trial with 90 patients at five sites and a budget of epsilon 8, the data set was"
+                    + " useless: it gave a Dice score of 0.003 on tumours, and the real images 0.715."
+                    + " See docs/privacy.md#the-cost-of-differential-privacy.%n");
         }
 
         private void require(boolean isMet, String message) {

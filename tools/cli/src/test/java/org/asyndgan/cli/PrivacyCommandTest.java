@@ -42,6 +42,7 @@ class PrivacyCommandTest {
                 .anyMatch(line -> line.startsWith("Unit image: 500 units, 8 per step on average (q = 0.01600)"))
                 .anyMatch(line -> line.startsWith("Unit patient: 45 units"))
                 .anyMatch(line -> line.contains("all 12 images of a patient together have epsilon 36.0,"))
+                .anyMatch(line -> line.contains("the data set was useless"))
                 .filteredOn(line -> line.endsWith("required for --steps"))
                 .hasSize(2);
     }
