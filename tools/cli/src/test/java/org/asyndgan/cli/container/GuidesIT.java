@@ -81,8 +81,6 @@ class GuidesIT {
         centreGuide = new ArrayDeque<>(Guide.read("deploy.md").commands());
         hospitalGuide = new ArrayDeque<>(Guide.read("hospital.md").commands());
 
-        String gateway = run("docker network inspect bridge --format '{{(index .IPAM.Config 0).Gateway}}'");
-        replacements.put("kafka.example.org", gateway.strip());
         try (var sites = new ServerSocket(0);
                 var admin = new ServerSocket(0);
                 var proxy = new ServerSocket(0)) {
@@ -98,6 +96,9 @@ class GuidesIT {
                 + " --env 'JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -Dorg.asyndgan.machine-code=/app/code'"
                 + " --env OMP_NUM_THREADS=1 --volume '" + Images.ROOT + ":/repository:ro' " + Images.WORKER + " 1200");
         atHospital("sudo /repository/infra/stand-in/hospital/prepare").output();
+        // Asks the container, because the network lists no gateway after Docker's first start on a machine.
+        String gateway = run("docker inspect --format '{{.NetworkSettings.Networks.bridge.Gateway}}' " + hospital);
+        replacements.put("kafka.example.org", gateway.strip());
     }
 
     @AfterEach
