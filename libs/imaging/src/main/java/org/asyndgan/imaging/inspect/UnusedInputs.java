@@ -65,6 +65,7 @@ final class UnusedInputs {
         Map<Integer, String> heldOut = new TreeMap<>();
         heldOutValues.forEach(value -> heldOut.put(value, site.classNames().getOrDefault(value, "(unnamed)")));
         heldOut.keySet().removeIf(value -> value == 0 || trainedValues.contains(value));
+        heldOut.keySet().removeAll(site.labelMapping().hosts().keySet());
         if (heldOut.isEmpty()) {
             return List.of();
         }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -257,6 +258,7 @@ class NameMatchingTest {
                 .containsPattern("p0.nii.gz.*skipped-files")
                 .containsPattern("more.*skipped-files")
                 .containsPattern("folders b .*skipped-files");
+        assertThat(report("a:2=unlabelled")).doesNotContain("only in held-out");
     }
 
     @Test
@@ -316,8 +318,8 @@ class NameMatchingTest {
                 .hasMessageNotContaining("java.");
     }
 
-    private String report() {
-        DatasetFolder folder = DatasetFolder.open(root);
+    private String report(String... labelRules) {
+        DatasetFolder folder = DatasetFolder.open(root).with(LabelMapping.parse(List.of(labelRules)));
         Inspection found = Inspection.of(folder, DatasetSummary.of(folder));
         return Stream.concat(found.lines().stream(), found.warnings().stream().map(Warning::toString))
                 .collect(Collectors.joining("\n"));
