@@ -1,7 +1,6 @@
 package org.asyndgan.nn.loss;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
 
@@ -28,8 +27,6 @@ public final class DiceCeLoss {
     /** Keeps log p finite. A pixel whose true class is even less likely gets no gradient. */
     private static final float MIN_PROBABILITY = 1e-30f;
 
-    private static final String LOGITS = "logits";
-
     private DiceCeLoss() {}
 
     /** The loss of class probabilities [B, K, H, W]. The target is one-hot, and 0 in all classes at ignored pixels. */
@@ -46,30 +43,6 @@ public final class DiceCeLoss {
         Value dice = overlap.times(2).plus(SMOOTHING).dividedBy(sizes.plus(SMOOTHING));
         Value meanDice = dice.slice(1, classes).sum().dividedBy(classes - 1);
         return logLikelihood.plus(meanDice).times(-1).plus(1);
-    }
-
-    static Result evaluate(Loss loss, FloatTensor logits, int[] classes) {
-        if (logits.rank() != 4 || logits.dim(1) < 2 || classes.length != logits.size() / logits.dim(1)) {
-            throw new IllegalArgumentException("Logits " + logits + " must be [B, K, H, W] with at least 2 classes"
-                    + " and one label per pixel, but " + classes.length + " were given");
-        }
-        Loss.Result result = loss.evaluate(NamedTensors.of(LOGITS, logits), oneHot(classes, logits));
-        return new Result(result.value(), result.gradient().get(LOGITS));
-    }
-
-    private static FloatTensor oneHot(int[] classes, FloatTensor logits) {
-        int count = logits.dim(1);
-        int plane = logits.dim(2) * logits.dim(3);
-        float[] target = new float[logits.size()];
-        for (int pixel = 0; pixel < classes.length; pixel++) {
-            if (classes[pixel] >= 0 && classes[pixel] < count) {
-                target[(pixel / plane * count + classes[pixel]) * plane + pixel % plane] = 1;
-            } else if (classes[pixel] != IGNORED) {
-                throw new IllegalArgumentException("Pixel " + pixel + " has class " + classes[pixel]
-                        + ", but the logits are for classes 0 to " + (count - 1));
-            }
-        }
-        return FloatTensor.adopt(target, logits.shape());
     }
 
     /**
