@@ -1,4 +1,4 @@
-"""Writes a copy of heart_mr with partial training labels. Usage: partial_labels.py HEART_MR OUT"""
+"""Writes a copy of heart_mr with partial training labels. Usage: partial_labels.py HEART_MR NEW_FOLDER"""
 import shutil
 import sys
 from pathlib import Path
@@ -9,7 +9,7 @@ import numpy
 RIGHT_VENTRICLE = 1
 NOT_ANNOTATED = 4
 
-if len(sys.argv) != 3:
+if len(sys.argv) != 3 or not any(Path(sys.argv[1]).glob("*dijon/labelsTr/*")) or Path(sys.argv[2]).exists():
     sys.exit(__doc__)
 copy = shutil.copytree(sys.argv[1], Path(sys.argv[2]), copy_function=shutil.copyfile)
 for file in copy.glob("*/labelsTr/*"):
