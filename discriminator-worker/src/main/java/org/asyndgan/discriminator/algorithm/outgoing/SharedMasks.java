@@ -252,11 +252,12 @@ public final class SharedMasks {
                 patientCounts);
     }
 
-    /** The area of the smallest image, in pixels at the run's scale and without its padding. */
+    /** The area of the smallest image, in pixels at the run's scale. Neither padding nor enlargement adds to it. */
     public int smallestImageArea() {
         return views.values().stream()
-                .map(this::frame)
-                .mapToInt(frame -> frame.height() * frame.width())
+                .map(view -> dataset.fieldOfView(view.caseIndex()))
+                .mapToInt(field ->
+                        Math.min(field.height(), field.sourceHeight()) * Math.min(field.width(), field.sourceWidth()))
                 .min()
                 .orElse(0);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.asyndgan.discriminator.algorithm.gradient.TinySite.RUN;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,11 +133,14 @@ class SiteDiscriminatorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"120, true", "128, false"})
-    void theCentreCannotTurnOffTheAugmentationOfSmallImages(int size, boolean isEnforced, @TempDir Path root) {
+    @CsvSource({"128, 120, true", "64, 128, true", "128, 128, false"})
+    void theCentreCannotTurnOffTheAugmentationOfSmallImages(
+            int nativeSize, int size, boolean isEnforced, @TempDir Path root) throws IOException {
+        TinySites.write(root.resolve("mercy/images/a.png"), nativeSize, nativeSize, (y, x) -> x + y);
+        TinySites.write(root.resolve("mercy/labels/a.png"), nativeSize, nativeSize, (y, x) -> x < y ? 255 : 0);
         RunSettings run =
                 RunSettings.DEFAULT.with(Map.of("image.size", size, "image.patch", 16, "discriminator.width", 4));
-        SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), size);
+        SiteDataset dataset = TinySites.read(root.resolve("mercy"), size);
 
         SiteGradient augmented = firstAnswer(run.with("discriminator.augmented", true), dataset);
 

@@ -53,6 +53,8 @@ final class FreeImages {
     /** Returns the run that the centre opens. */
     private static RunSettings run(RunSettings audited) {
         int size = Math.min(SIZE, audited.image().size());
+        // The default policy accepts the default width, and the audited run may have a larger one.
+        int width = Math.max(32, audited.discriminator().width());
         return audited.with(Map.of(
                         "image.patch",
                         size,
@@ -73,7 +75,7 @@ final class FreeImages {
                         "MULTI_SCALE",
                         "discriminator.augmented",
                         false))
-                .with(Map.of("discriminator.width", 32, "discriminator.learningRate", LEARNING_RATE));
+                .with(Map.of("discriminator.width", width, "discriminator.learningRate", LEARNING_RATE));
     }
 
     /**
