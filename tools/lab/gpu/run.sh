@@ -54,7 +54,7 @@ pack() {
   cp -r "$home"/samples/nuclei/*/ "$folder/samples/"
   cp -r "$home/tools/local-stack/target/registry" "$folder/registry"
   cp "$home/asyndgan" "$here/run.sh" "$here/check.py" "$folder/"
-  for jar in "$home"/tools/lab/target/lab-*.jar \
+  for jar in "$(ls -t "$home"/tools/lab/target/lab-*.jar | sed -n 1p)" \
     $(tr ':' ' ' <"$home/tools/lab/target/class-path$build"); do
     case "$jar" in
       */nd4j-native-*-linux-* | */nd4j-native-*-macosx-*) ;; # ND4J's natives are not loaded

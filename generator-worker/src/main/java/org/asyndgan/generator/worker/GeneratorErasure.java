@@ -23,6 +23,7 @@ import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.checkpoint.SnapshotException;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 
 /**
@@ -74,7 +75,7 @@ public final class GeneratorErasure {
      * Erases the site from the named run, or else from all runs. Repeating the call completes an interrupted one.
      *
      * @throws CodedException ADG-356 if no such run has the site, or the state folder is missing, lacks an unfinished
-     *     run, or cannot be changed, or the deletion of a finished data set is not confirmed
+     *     run, or cannot be read or changed, or the deletion of a finished data set is not confirmed
      */
     public void eraseFrom(Optional<String> name) {
         if (!Files.isDirectory(states)) {
@@ -84,28 +85,33 @@ public final class GeneratorErasure {
                             + " generator's machine, with its --state. If that folder was deleted, create an empty one.");
         }
         int erased = 0;
-        List<String> skipped = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         try (RunCatalog catalog = new RunCatalog(link)) {
             for (RunStatus run : name.isPresent() ? List.of(catalog.require(name)) : catalog.runs()) {
-                if (!hasSite(run.settings())) {
-                    continue;
-                }
-                // A generator with another state folder could not save its state, and would lose its steps.
-                if (run.finished() || Files.isDirectory(stateOf(run.settings()))) {
-                    eraseFrom(run.settings());
-                    erased++;
-                } else {
-                    skipped.add(run.settings().name());
+                Path state = stateOf(run.settings());
+                try {
+                    if (!hasSite(run.settings())) {
+                        continue;
+                    }
+                    // A generator with another state folder could not save its state, and would lose its steps.
+                    if (run.finished() || Files.isDirectory(state)) {
+                        eraseFrom(run.settings());
+                        erased++;
+                    } else {
+                        failures.add("The unfinished run " + run.settings().name() + " has no state in " + state
+                                + ". Repeat the command with --run and that generator's --state. If the state was"
+                                + " deleted, create that folder empty; the run cannot continue after the erasure.");
+                    }
+                } catch (SnapshotException e) {
+                    failures.add("The snapshots in " + state + " may hold its answers, but are damaged or from another"
+                            + " version. Repeat the command with the version that wrote them, or after deleting them.");
                 }
             }
         }
-        if (!skipped.isEmpty()) {
+        if (!failures.isEmpty()) {
             throw new CodedException(
                     ErrorCode.ERASURE_INCOMPLETE,
-                    "Site " + site + " was not erased from the unfinished runs " + skipped + ", because " + states
-                            + " does not hold their state. Repeat the command with --run and that generator's --state."
-                            + " If the state was deleted, create the empty folder RUN/" + GeneratorWorker.NAME
-                            + " there; such a run cannot continue after the erasure.");
+                    "Site " + site + " was not erased from every run. " + String.join(" ", failures));
         }
         if (erased == 0) {
             throw new CodedException(
@@ -166,7 +172,7 @@ public final class GeneratorErasure {
                 "The published data set has the site's real masks. Unless it was exported, the brokers hold its only copy.");
         note(
                 SnapshotFolder.isUsed(state)
-                        ? "To make it again, the generator needs the snapshot of its last step, and enough other sites."
+                        ? "Making it again needs the snapshot of its last step, the version that wrote it, and enough other sites."
                         : "It cannot be made again, because there is no snapshot in " + state + ".");
         if (!confirms.test("Delete the data set of run " + run.name() + "?")) {
             throw new CodedException(

@@ -43,6 +43,8 @@ import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.WorkerRole;
+import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.junit.jupiter.api.AfterAll;
@@ -176,7 +178,8 @@ class GeneratorWorkerIT {
         Running first = generator("one", Map.of(SITES, "mercy,gone"), TINY);
         until(() -> gone.latestStep == 2, first, stays, goes);
         var elsewhere = new GeneratorErasure(link(), results, new SiteId("gone"), line -> {}, question -> false);
-        assertThatThrownBy(() -> elsewhere.eraseFrom(Optional.empty())).hasMessageContainingAll("[one]", "(ADG-356)");
+        assertThatThrownBy(() -> elsewhere.eraseFrom(Optional.empty()))
+                .hasMessageContainingAll("unfinished run one", "(ADG-356)");
         first.stop();
         goes.stop();
         try (TopicProvisioner topics = new TopicProvisioner(link().broker())) {
@@ -254,6 +257,28 @@ class GeneratorWorkerIT {
         try (SiteErasure topics = new SiteErasure(link(), settings())) {
             assertThat(topics.marked()).isEmpty();
         }
+    }
+
+    @Test
+    @Tag("long")
+    void snapshotsOfAnotherVersionDoNotKeepASiteInTheOtherRuns() throws IOException {
+        for (String name : List.of("one", "two")) {
+            Running site = site(new ScriptedSite("mercy"), Map.of(), Map.of("name", name));
+            ends(generator(name, Map.of(SITES, "mercy"), TINY), Worker.DONE);
+            site.stop();
+        }
+        Path unreadable = state.resolve("two/generator");
+        SnapshotFolder.rewriteAll(unreadable, Object.class, saved -> new Snapshot<>(Map.of("old", 1), saved.tensors()));
+        List<String> lines = new ArrayList<>();
+        var erasure = new GeneratorErasure(link(), state, new SiteId("mercy"), lines::add, question -> true);
+
+        assertThatThrownBy(() -> erasure.eraseFrom(Optional.empty()))
+                .hasMessageContainingAll(unreadable.toString(), "another version", "(ADG-356)");
+        assertThat(String.join("\n", lines)).contains("from the snapshots in " + state.resolve("one/generator"));
+
+        FolderTree.remove(unreadable);
+        Files.createDirectory(unreadable);
+        erasure.eraseFrom(Optional.empty());
     }
 
     private RunSettings settings() {

@@ -42,6 +42,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -346,6 +347,15 @@ class SyntheticVolumesTest {
                         "--generator=" + Files.write(folder.resolve("g"), bytes),
                         "--out=" + folder.resolve("out")))
                 .contains("checksum", "ADG-715");
+    }
+
+    @Test
+    void saysThatAGeneratorFileIsFromAnotherVersion() throws IOException {
+        Path old = folder.resolve("old");
+        new NetworkFile(NetworkFile.read(generator).tensors(), Map.of("generation", "{\"old\": 1}")).writeTo(old);
+
+        assertThat(refusal("generate", "--generator=" + old, "--out=" + folder.resolve("out")))
+                .contains("Use that version", "ADG-715");
     }
 
     private String refusalOf(TestVolume mask) throws IOException {

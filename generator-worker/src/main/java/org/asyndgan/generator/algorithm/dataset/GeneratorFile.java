@@ -86,11 +86,10 @@ public record GeneratorFile(
                     contents.organs(),
                     Optional.ofNullable(contents.limitsOrNull()));
         } catch (IOException | IllegalArgumentException | SnapshotException e) {
-            throw new CodedException(
-                    ErrorCode.GENERATOR_FILE_UNUSABLE,
-                    path + " is not a usable generator: " + FileErrors.reason(e) + ". Use the " + NAME
-                            + " that a finished run leaves in its results folder.",
-                    e);
+            String why = e instanceof SnapshotException
+                    ? "another version of AsynDGAN wrote it. Use that version, or train again."
+                    : FileErrors.reason(e) + ". Use the " + NAME + " that a finished run leaves in its results folder.";
+            throw new CodedException(ErrorCode.GENERATOR_FILE_UNUSABLE, path + " is not a usable generator: " + why, e);
         }
     }
 
