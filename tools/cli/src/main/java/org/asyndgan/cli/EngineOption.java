@@ -22,7 +22,7 @@ final class EngineOption {
         command.addOption(OptionSpec.builder("--engine")
                 .type(String.class)
                 .paramLabel("NAME")
-                .description("Compute engine: nd4j, or torch for libtorch (nd4j).")
+                .description("Compute engine: nd4j, or torch for libtorch (nd4j; torch on Apple silicon).")
                 .converters(text -> chosen(Engine.BACKEND, text, ENGINES))
                 .build());
         command.addOption(OptionSpec.builder("--device")
