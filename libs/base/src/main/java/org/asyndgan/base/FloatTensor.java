@@ -196,6 +196,15 @@ public final class FloatTensor {
         return adopt(product, shape);
     }
 
+    /** Returns the values limited to [-1, 1], the range of an image. NaN stays NaN. */
+    public FloatTensor clipped() {
+        float[] clipped = new float[values.length];
+        for (int i = 0; i < clipped.length; i++) {
+            clipped[i] = Math.max(-1, Math.min(1, values[i]));
+        }
+        return adopt(clipped, shape);
+    }
+
     /** Returns the L2 norm over all elements, which is not finite if any element is NaN or infinite. */
     public double norm() {
         double sum = 0;

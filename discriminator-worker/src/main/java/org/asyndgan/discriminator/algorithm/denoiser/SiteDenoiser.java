@@ -9,7 +9,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.gradient.Responder;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
 import org.asyndgan.protocol.SiteGradient;
@@ -112,7 +111,8 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
             for (int row = 0; row < sigmas.length; row++) {
                 sigmas[row] = batch.noise().get(row).sigma();
             }
-            latest = Optional.of(new Denoised(batch, noisy, Diffusion.clip(denoiser.denoise(noisy, sigmas))));
+            latest = Optional.of(
+                    new Denoised(batch, noisy, denoiser.denoise(noisy, sigmas).clipped()));
         }
         return latest.get();
     }

@@ -74,7 +74,8 @@ public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, RareClas
         return Diffusion.addNoise(clean, sigmas, Diffusion.noise(random, clean.shape()));
     }
 
-    private static FloatTensor images(List<TrainingSample> samples) {
+    /** Stacks the samples' images to [B, C, H, W]. */
+    public static FloatTensor images(List<TrainingSample> samples) {
         return FloatTensor.stack(samples.stream().map(TrainingSample::image).toList());
     }
 

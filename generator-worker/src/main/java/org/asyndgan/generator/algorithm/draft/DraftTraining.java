@@ -215,7 +215,7 @@ public final class DraftTraining {
             return answers;
         }
         List<DraftStyle> styles = answered.stream().map(sample -> style).toList();
-        FloatTensor own = Diffusion.clip(network.denoise(inputOf(answered, styles)));
+        FloatTensor own = network.denoise(inputOf(answered, styles)).clipped();
         return FloatTensor.generate(i -> Float.isNaN(answers.at(i)) ? own.at(i) : answers.at(i), answers.shape());
     }
 

@@ -1,14 +1,15 @@
 package org.asyndgan.generator.algorithm.image;
 
+import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.Warp;
 
 /** Brings a draft to the size of its mask, by cubic convolution (Keys 1981) as in PyTorch's bicubic interpolation. */
 final class Enlargement {
 
     private static final int TAPS = 4;
-    private static final double SHARPNESS = -0.75;
 
     private Enlargement() {}
 
@@ -26,33 +27,28 @@ final class Enlargement {
         int side = part.side();
         float[] transposed = interpolateRows(draft.toArray(), draft.dim(0), from, from, size, part.left(), side);
         float[] values = interpolateRows(transposed, draft.dim(0), side, from, size, part.top(), side);
-        return FloatTensor.generate(i -> Math.max(-1, Math.min(1, values[i])), draft.dim(0), side, side);
+        return FloatTensor.adopt(values, draft.dim(0), side, side).clipped();
     }
 
     /** Stretches the rows of [maps, rows, from] to {@code size}, and returns {@code count} columns as [maps, count, rows]. */
     private static float[] interpolateRows(
             float[] values, int maps, int rows, int from, int size, int first, int count) {
         float[] result = new float[maps * count * rows];
+        float[] weights = new float[TAPS];
+        int[] sources = new int[TAPS];
         for (int column = 0; column < count; column++) {
-            double position = (first + column + 0.5) * from / size - 0.5;
-            for (int tap = 0; tap < TAPS; tap++) {
-                int source = (int) Math.floor(position) - 1 + tap;
-                float weight = (float) kernel(Math.abs(position - source));
-                int inside = Math.max(0, Math.min(from - 1, source));
-                for (int map = 0; map < maps; map++) {
-                    for (int row = 0; row < rows; row++) {
-                        result[(map * count + column) * rows + row] +=
-                                weight * values[(map * rows + row) * from + inside];
+            int left = Warp.cubicWeights((float) ((first + column + 0.5) * from / size - 0.5), weights);
+            Arrays.setAll(sources, tap -> Math.max(0, Math.min(from - 1, left + tap)));
+            for (int map = 0; map < maps; map++) {
+                for (int row = 0; row < rows; row++) {
+                    float sum = 0;
+                    for (int tap = 0; tap < TAPS; tap++) {
+                        sum += weights[tap] * values[(map * rows + row) * from + sources[tap]];
                     }
+                    result[(map * count + column) * rows + row] = sum;
                 }
             }
         }
         return result;
-    }
-
-    private static double kernel(double distance) {
-        return distance <= 1
-                ? ((SHARPNESS + 2) * distance - (SHARPNESS + 3)) * distance * distance + 1
-                : SHARPNESS * (((distance - 5) * distance + 8) * distance - 4);
     }
 }

@@ -276,7 +276,8 @@ public record Resize(int height, int width) {
         ConnectedComponents objects = new ConnectedComponents(labels);
         boolean[] kept = new boolean[objects.count() + 1];
         for (int p = 0; p < labels.size(); p++) {
-            kept[objects.at(p)] |= result[target(labels, p)] == labels.at(p);
+            int object = objects.at(p);
+            kept[object] = kept[object] || result[target(labels, p)] == labels.at(p);
         }
         int[] areas = new int[labels.classes()];
         for (byte k : result) {

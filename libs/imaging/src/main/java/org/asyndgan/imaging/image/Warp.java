@@ -95,15 +95,10 @@ public final class Warp {
         double left = values[cell];
         double right = values[cell + 1];
         double after = values[Math.min(last, cell + 2)];
-        return left
-                + t
-                        * ((right - before) / 2
-                                + t
-                                        * (before
-                                                - 2.5 * left
-                                                + 2 * right
-                                                - after / 2
-                                                + t * (1.5 * (left - right) + (after - before) / 2)));
+        double linear = (right - before) / 2;
+        double quadratic = before - 2.5 * left + 2 * right - after / 2;
+        double cubic = 1.5 * (left - right) + (after - before) / 2;
+        return left + t * (linear + t * (quadratic + t * cubic));
     }
 
     /**
@@ -174,8 +169,8 @@ public final class Warp {
         return FloatTensor.adopt(warped, image.shape());
     }
 
-    /** Computes the weights of the four pixels around a coordinate, and returns the index of the first. */
-    private static int cubicWeights(float coordinate, float[] weights) {
+    /** Writes the cubic weights (Keys 1981) of the four pixels around a coordinate, and returns the index of the first. */
+    public static int cubicWeights(float coordinate, float[] weights) {
         int before = (int) Math.floor(coordinate);
         float t = coordinate - before;
         float u = 1 - t;

@@ -33,7 +33,8 @@ final class AutogradGraph {
     /** Computes ∂L/∂input from ∂L/∂output, without computing the weight gradients. */
     Tensor inputGradient(String input, Function<String, Tensor> dy) {
         var retainGraph = new BoolOptional(true);
-        return torch.grad(perOutput(outputs::get), list(inputs.get(input)), perOutput(dy), retainGraph, false, false)
+        var leaf = new TensorVector(inputs.get(input));
+        return torch.grad(perOutput(outputs::get), leaf, perOutput(dy), retainGraph, false, false)
                 .get(0);
     }
 
@@ -44,11 +45,7 @@ final class AutogradGraph {
     }
 
     private TensorVector perOutput(Function<String, Tensor> tensor) {
-        return list(outputs.keySet().stream().map(tensor).toArray(Tensor[]::new));
-    }
-
-    private static TensorVector list(Tensor... tensors) {
-        return new TensorVector(tensors);
+        return new TensorVector(outputs.keySet().stream().map(tensor).toArray(Tensor[]::new));
     }
 
     /** Frees the activations. */

@@ -107,15 +107,11 @@ final class TorchTraining implements DeviceTraining {
     }
 
     private void accumulateGradients(Tensor loss) {
-        torch.backward(list(loss), new TensorVector(), new BoolOptional(), false, weights.leaves());
-    }
-
-    private static TensorVector list(Tensor... tensors) {
-        return new TensorVector(tensors);
+        torch.backward(new TensorVector(loss), new TensorVector(), new BoolOptional(), false, weights.leaves());
     }
 
     private static Tensor stack(List<TorchSample> rows, Function<TorchSample, Tensor> part) {
-        return torch.cat(list(rows.stream().map(part).toArray(Tensor[]::new)), 0);
+        return torch.cat(new TensorVector(rows.stream().map(part).toArray(Tensor[]::new)), 0);
     }
 
     private final class Batch implements DiscriminatorBatch {
@@ -164,9 +160,9 @@ final class TorchTraining implements DeviceTraining {
                     /* needsGradient= */ true,
                     rows -> {
                         Tensor loss = evaluate(losses.ofGenerator(), discriminate(rows));
-                        TensorVector images =
-                                list(rows.stream().map(TorchSample::original).toArray(Tensor[]::new));
-                        Tensor gradient = torch.cat(torch.grad(list(loss), images), 0);
+                        TensorVector images = new TensorVector(
+                                rows.stream().map(TorchSample::original).toArray(Tensor[]::new));
+                        Tensor gradient = torch.cat(torch.grad(new TensorVector(loss), images), 0);
                         return new GeneratorLoss(loss.item_double(), libtorch.downloadShaped(gradient));
                     });
         }
@@ -176,7 +172,7 @@ final class TorchTraining implements DeviceTraining {
             Tensor masks = stack(rows, TorchSample::oneHot);
             return forward(
                     network.inputs().containsKey(MASK_AND_IMAGE)
-                            ? Map.of(MASK_AND_IMAGE, torch.cat(list(masks, images), 1))
+                            ? Map.of(MASK_AND_IMAGE, torch.cat(new TensorVector(masks, images), 1))
                             : Map.of(MASK, masks, IMAGE, images),
                     masks);
         }

@@ -142,15 +142,6 @@ public final class Diffusion {
         return FloatTensor.adopt(smoothed, weights.shape());
     }
 
-    /** Clips images to [−1, 1]. */
-    public static FloatTensor clip(FloatTensor images) {
-        float[] values = images.toArray();
-        for (int i = 0; i < values.length; i++) {
-            values[i] = Math.max(-1, Math.min(1, values[i]));
-        }
-        return FloatTensor.adopt(values, images.shape());
-    }
-
     /** Returns a copy of maps in the images' shape; maps [B, 1, H, W] are repeated for each channel. */
     static float[] perChannel(FloatTensor maps, FloatTensor images) {
         if (!Arrays.equals(maps.shape(), new int[] {images.dim(0), 1, images.dim(2), images.dim(3)})) {

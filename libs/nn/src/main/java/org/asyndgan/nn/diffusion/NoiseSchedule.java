@@ -60,7 +60,7 @@ public record NoiseSchedule(List<Float> sigmas) {
         var conditions = new NoisyBatch(state.images(), levels, masks, styles, denoised, means.fixed(masks));
         for (int round = 0; round < rounds(); round++) {
             Arrays.fill(levels, sigma(round));
-            denoised = Diffusion.clip(network.denoise(conditions.with(state.images(), levels)));
+            denoised = network.denoise(conditions.with(state.images(), levels)).clipped();
             if (round + 1 < rounds()) {
                 state = advance(state, denoised, noise.sample(round + 1, sigma(round)));
             }

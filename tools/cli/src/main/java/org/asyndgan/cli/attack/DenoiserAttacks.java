@@ -104,7 +104,7 @@ public final class DenoiserAttacks {
             RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<TrainingSample> slices) {
         int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
         List<TrainingSample> targets = ReconstructionAttack.targets(run, slices, Math.min(MAX_TARGETS, affordable));
-        FloatTensor silence = FloatTensor.zeros(imagesOf(targets).shape());
+        FloatTensor silence = FloatTensor.zeros(SliceDenoiser.images(targets).shape());
         return new Observed(
                 paired(targets, meanOfGenerated(new QueriedDenoiser(run, denoiser), targets)),
                 paired(targets, generate(new QueriedDenoiser(run, denoiser), targets, () -> silence)),
@@ -114,7 +114,7 @@ public final class DenoiserAttacks {
 
     private static FloatTensor meanOfGenerated(QueriedDenoiser site, List<TrainingSample> targets) {
         var random = new SplittableRandom(1);
-        int[] shape = imagesOf(targets).shape();
+        int[] shape = SliceDenoiser.images(targets).shape();
         FloatTensor mean = FloatTensor.zeros(shape);
         for (int i = 0; i < IMAGES_PER_MASK; i++) {
             mean = mean.plus(1.0 / IMAGES_PER_MASK, generate(site, targets, () -> Diffusion.noise(random, shape)));
@@ -124,7 +124,7 @@ public final class DenoiserAttacks {
 
     private static FloatTensor fromPairedQueries(QueriedDenoiser site, List<TrainingSample> targets) {
         var random = new SplittableRandom(1);
-        FloatTensor mean = FloatTensor.zeros(imagesOf(targets).shape());
+        FloatTensor mean = FloatTensor.zeros(SliceDenoiser.images(targets).shape());
         FloatTensor estimate = site.ask(targets, mean, new NoiseLevel(0));
         for (int remaining = PAIRS; remaining > 0; remaining--) {
             FloatTensor pattern = smoothPattern(mean, random);
@@ -185,7 +185,7 @@ public final class DenoiserAttacks {
 
     /** Every candidate gets the same noise, once with each sign, so that the noise adds little to their differences. */
     private static double[] logErrors(QueriedDenoiser site, List<TrainingSample> candidates) {
-        FloatTensor clean = imagesOf(candidates);
+        FloatTensor clean = SliceDenoiser.images(candidates);
         double[] means = new double[candidates.size()];
         for (int round : HIGH_NOISE) {
             var level = new NoiseLevel(round);
@@ -200,10 +200,6 @@ public final class DenoiserAttacks {
             }
         }
         return means;
-    }
-
-    private static FloatTensor imagesOf(List<TrainingSample> slices) {
-        return FloatTensor.stack(slices.stream().map(TrainingSample::image).toList());
     }
 
     /** The two membership attacks, per slice. */

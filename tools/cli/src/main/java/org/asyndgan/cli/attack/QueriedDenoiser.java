@@ -9,7 +9,6 @@ import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.NoiseLevel;
@@ -62,7 +61,7 @@ final class QueriedDenoiser {
         }
         float[] sigmas = new float[batch.size()];
         Arrays.fill(sigmas, level.sigma());
-        FloatTensor known = denoiser.whereKnown(Diffusion.clip(denoiser.denoise(batch, sigmas)), batch, Float.NaN);
+        FloatTensor known = denoiser.whereKnown(denoiser.denoise(batch, sigmas).clipped(), batch, Float.NaN);
         FloatTensor received = EightBitGradient.of(
                         known, new BatchId(denoiser.masks().site(), answers++))
                 .toTensor(known.shape());

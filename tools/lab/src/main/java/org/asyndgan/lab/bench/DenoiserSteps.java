@@ -29,7 +29,8 @@ final class DenoiserSteps {
         int side = size.side();
         network = new DenoisingNetwork(new Denoiser(size.channels(), CLASSES, 1, size.width()), 1);
         trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
-        images = Diffusion.clip(Diffusion.noise(random, size.batch(), size.channels(), side, side));
+        images = Diffusion.noise(random, size.batch(), size.channels(), side, side)
+                .clipped();
         masks = EngineSteps.masks(size, CLASSES);
         means = new ClassMeans(FloatTensor.zeros(CLASSES, size.channels()), false);
         styles = new int[size.batch()];

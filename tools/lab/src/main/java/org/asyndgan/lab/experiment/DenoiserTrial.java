@@ -33,7 +33,6 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Warp;
-import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.Drawing;
@@ -178,7 +177,8 @@ final class DenoiserTrial {
         var warp = new Warp(side, side, 0, 1, shift[0], shift[1]);
         FloatTensor noise =
                 FloatTensor.generate(i -> random.nextGaussian(), picture.image().shape());
-        return picture.transformed(image -> Diffusion.clip(warp.of(image).plus(FRAME_NOISE, noise)), warp::of);
+        return picture.transformed(
+                image -> warp.of(image).plus(FRAME_NOISE, noise).clipped(), warp::of);
     }
 
     /** Replaces the last class by a new one in each of the first patients. */
