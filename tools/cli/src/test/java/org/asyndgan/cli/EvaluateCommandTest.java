@@ -48,8 +48,8 @@ class EvaluateCommandTest {
                         .get("scores"))
                 .extracting(uNet -> uNet.get("name").asText() + " " + uNet.get("samples"))
                 .containsExactly("asyndgan 3", "real-mercy 5", "asyndgan+real-mercy 8");
-        assertThat(root.resolve("out/report.html"))
-                .content()
+        // Without the embedded pictures, because containsSubsequence is slow on long texts.
+        assertThat(Files.readString(root.resolve("out/report.html")).replaceAll("base64,[^\"]*", ""))
                 .containsSubsequence(
                         "class=\"alarm\">The U-Nets took only 1 ",
                         "too few test patients",

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 class DemoQualityIT {
 
-    /** The demo prints about 0.81. Another processor rounds differently, which acts like another seed. */
-    private static final double MIN_DICE = 0.78;
+    /** The demo prints about 0.85. Another processor rounds differently, which acts like another seed. */
+    private static final double MIN_DICE = 0.82;
 
     @Test
     void aUNetLearnsFromTheSyntheticImages(@TempDir Path runs) throws IOException {
