@@ -103,10 +103,15 @@ public final class GeneratorErasure {
                                 + " deleted, create that folder empty; the run cannot continue after the erasure.");
                     }
                 } catch (SnapshotException e) {
-                    failures.add("The snapshots in " + state + " may hold its answers, but are damaged or from another"
-                            + " version. Repeat the command with the version that wrote them, or after deleting them.");
+                    String otherVersion = "They are from another version. Use that one with --run "
+                            + run.settings().name() + ", or delete them, after which the run cannot continue.";
+                    failures.add("The snapshots in " + state + " may hold its answers. "
+                            + (e.code() == ErrorCode.SNAPSHOT_VERSION ? otherVersion : e.getMessage()));
                 }
             }
+        }
+        if (erased > 0) {
+            REMAINS.lines().forEach(lines);
         }
         if (!failures.isEmpty()) {
             throw new CodedException(
@@ -120,7 +125,6 @@ public final class GeneratorErasure {
                             + name.map(run -> "run " + run).orElse("any run") + " of federation " + link.federation()
                             + ", so nothing was erased. Check its name.");
         }
-        REMAINS.lines().forEach(lines);
     }
 
     private Path stateOf(RunSettings run) {

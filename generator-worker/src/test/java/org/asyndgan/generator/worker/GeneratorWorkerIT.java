@@ -273,8 +273,9 @@ class GeneratorWorkerIT {
         var erasure = new GeneratorErasure(link(), state, new SiteId("mercy"), lines::add, question -> true);
 
         assertThatThrownBy(() -> erasure.eraseFrom(Optional.empty()))
-                .hasMessageContainingAll(unreadable.toString(), "another version", "(ADG-356)");
-        assertThat(String.join("\n", lines)).contains("from the snapshots in " + state.resolve("one/generator"));
+                .hasMessageContainingAll(unreadable.toString(), "another version", "--run two", "(ADG-356)");
+        assertThat(String.join("\n", lines))
+                .contains("from the snapshots in " + state.resolve("one/generator"), "What cannot be removed");
 
         FolderTree.remove(unreadable);
         Files.createDirectory(unreadable);
