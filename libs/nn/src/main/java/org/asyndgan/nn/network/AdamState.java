@@ -8,10 +8,4 @@ package org.asyndgan.nn.network;
  * @param secondMoment v, one element per parameter
  */
 @SuppressWarnings("ArrayRecordComponent") // passed between optimiser and snapshot, never compared
-public record AdamState(long steps, float[] firstMoment, float[] secondMoment) {
-
-    @Override
-    public String toString() {
-        return "AdamState[steps=" + steps + ", parameters=" + firstMoment.length + "]";
-    }
-}
+public record AdamState(long steps, float[] firstMoment, float[] secondMoment) {}
