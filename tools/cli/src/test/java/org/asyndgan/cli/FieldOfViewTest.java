@@ -27,12 +27,14 @@ import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Slices;
@@ -250,6 +252,20 @@ class FieldOfViewTest {
     }
 
     /** Six training volumes per site, of four slices with a dark rod. */
+    @Test
+    void aFinerSpacingDoesNotTurnOffTheAugmentationOfSmallVolumes() throws IOException {
+        writeVolumes();
+        RunSettings run = settings(Map.of("image.size", 128, "image.spacing", 0.125));
+        var site = DatasetFolder.open(folder.resolve("data")).sites().get(0);
+        SiteDataset dataset = SiteDataset.load(site, run.classTable(), run.dataset());
+
+        RunSettings atSite = DiscriminatorAugmentation.enforced(run, SharedMasks.of(run, dataset, new byte[16]));
+
+        assertThat(dataset.fieldOfView(0)).isEqualTo(FieldOfView.whole(128, 128));
+        assertThat(dataset.smallestImageArea()).isEqualTo(16 * 16);
+        assertThat(atSite.discriminator().augmented()).isTrue();
+    }
+
     private void writeVolumes() throws IOException {
         for (int i = 0; i < 14; i++) {
             int own = i / 2;

@@ -252,14 +252,9 @@ public final class SharedMasks {
                 patientCounts);
     }
 
-    /** The area of the smallest image, in pixels at the run's scale. Neither padding nor enlargement adds to it. */
+    /** See {@link SiteDataset#smallestImageArea}. */
     public int smallestImageArea() {
-        return views.values().stream()
-                .map(view -> dataset.fieldOfView(view.caseIndex()))
-                .mapToInt(field ->
-                        Math.min(field.height(), field.sourceHeight()) * Math.min(field.width(), field.sourceWidth()))
-                .min()
-                .orElse(0);
+        return dataset.smallestImageArea();
     }
 
     private Frame frame(View view) {

@@ -294,6 +294,11 @@ public final class SiteDataset {
         return train.stream().anyMatch(image -> Math.max(image.height(), image.width()) > settings.imageSize());
     }
 
+    /** The area of the smallest training {@link #sample}, in pixels. Neither padding nor enlargement adds to it. */
+    public int smallestImageArea() {
+        return train.stream().mapToInt(image -> image.layout().area()).min().orElse(0);
+    }
+
     /** The part of each {@link #sample} of a training image that is not padding. */
     public FieldOfView fieldOfView(int index) {
         return train.get(index).layout().view();
@@ -387,11 +392,5 @@ public final class SiteDataset {
         MessageDigest digest = Sha256.newDigest();
         train.forEach(working -> working.addTo(digest));
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    @Override
-    public String toString() {
-        return "site " + site + ": " + train.size() + " training and "
-                + cases.get(Split.TEST).size() + " test images";
     }
 }

@@ -49,11 +49,12 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
     /** Stores an image [C, H, W] and its labels on the heap. */
     static WorkingCase of(TrainingSample sample, Source source) {
         LabelMap labels = sample.labels();
-        return of(sample, labels, FieldOfView.whole(labels.height(), labels.width()), source);
+        return of(sample, labels, FieldOfView.whole(labels.height(), labels.width()), labels.size(), source);
     }
 
     /** The hash covers the annotation instead of the labels, so that it is the same whether or not a withheld body was found. */
-    private static WorkingCase of(TrainingSample sample, LabelMap annotation, FieldOfView view, Source source) {
+    private static WorkingCase of(
+            TrainingSample sample, LabelMap annotation, FieldOfView view, int area, Source source) {
         FloatTensor image = sample.image();
         LabelMap labels = sample.labels();
         Unlabelled open = sample.unlabelled();
@@ -87,6 +88,7 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
                 labels.height(),
                 labels.width(),
                 view,
+                area,
                 labels.classes(),
                 stored.length,
                 hash,
@@ -102,6 +104,8 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         FieldOfView view = FieldOfView.of(scan.exported(settings), size, settings.imageSize());
+        FieldOfView own = FieldOfView.of(new Resize(scan.height(), scan.width()), size, settings.imageSize());
+        int area = Math.min(own.height(), own.sourceHeight()) * Math.min(own.width(), own.sourceWidth());
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
         return new LazyList<>(scan.slices(), z -> {
             Unlabelled open = unlabelled.transformed(all -> all.slice(z, scan.height()));
@@ -116,6 +120,7 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
                             open.transformed(unknown -> resampled(unknown, size, frame))),
                     frame.around(annotation),
                     view,
+                    area,
                     Source.of(loaded.file(), z, scan.slices(), scan.spacing()[0]));
         });
     }
@@ -213,9 +218,21 @@ record WorkingCase(Storage storage, Layout layout, LabelMap classes, Source sour
         byte[] read(int from, int to);
     }
 
-    /** The shape of an image, what a window shows of it, the length of its stored bytes, and the hash of its pixels and annotation. */
+    /**
+     * The shape of an image, what a window shows of it, the length of its stored bytes, and the hash of its pixels and annotation.
+     *
+     * @param area the pixels in a window, without those that padding or enlargement has added
+     */
     record Layout(
-            int channels, int height, int width, FieldOfView view, int classes, int bytes, String sha256, Gaps gaps) {
+            int channels,
+            int height,
+            int width,
+            FieldOfView view,
+            int area,
+            int classes,
+            int bytes,
+            String sha256,
+            Gaps gaps) {
 
         int labelsEnd() {
             return bytes - gaps.bytes();

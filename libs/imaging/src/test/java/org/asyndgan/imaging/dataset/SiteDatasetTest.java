@@ -136,11 +136,6 @@ class SiteDatasetTest {
             assertThat(image.shape()).containsExactly(3, 8, 8);
             assertThat(image.rows(0, 1)).isEqualTo(image.rows(2, 3));
         }
-
-        @Test
-        void printsCountsOnly() {
-            assertThat(load(PLAIN)).hasToString("site " + root.getFileName() + ": 4 training and 1 test images");
-        }
     }
 
     @Nested
