@@ -46,7 +46,6 @@
             <configuration>
               <sources>
                 <source>../libs/runtime/src/fixtures/java</source>
-                <source>src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>

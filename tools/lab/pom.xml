@@ -59,7 +59,6 @@
               <sources>
                 <source>../../libs/runtime/src/fixtures/java</source>
                 <source>../../libs/kafka/src/fixtures/java</source>
-                <source>../../discriminator-worker/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>

@@ -20,8 +20,6 @@ user: 1000
 # The chart creates the claim RELEASE-state unless you specify one. helm uninstall keeps it.
 # A site caches its REAL IMAGES there: add 4 bytes per voxel and channel (150Gi for 500 CT scans of 512 x 512 x 300).
 state: {claim: "", size: 20Gi, storageClass: ""}
-# Likewise RELEASE-ledger, for a site with the flag privacy-epsilon.
-ledger: {claim: "", size: 1Gi, storageClass: ""}
 # Likewise RELEASE-results, in which the generator keeps the generator file of each finished run.
 results: {claim: "", size: 5Gi, storageClass: ""}
 # Request and limit. Default: 3Gi for generator, 2Gi for site and segment, 1Gi for live, 8Gi with a GPU.

@@ -2,16 +2,18 @@
 {{- $party := .Values.party }}
 {{- $labels := dict "app.kubernetes.io/name" .Chart.Name "app.kubernetes.io/instance" $name | toJson }}
 
+{{- range concat (keys .Values) (keys (default (dict) .Values.flags)) }}
+  {{- if or (hasPrefix "privacy-" .) (eq . "ledger") }}
+    {{- fail (printf "%s is for differential privacy, which has been removed because it gave no usable data. Read docs/privacy.md, and remove the value only if the data may be used without a formal guarantee. (ADG-426)" .) }}
+  {{- end }}
+{{- end }}
+
 {{- /* The party's writable volumes, and the flags that the chart sets. */}}
 {{- $volumes := dict }}
 {{- $flags := dict "kit" "/kit" "http-port" 8080 }}
 {{- if ne $party "live" }}
   {{- $_ := set $volumes "state" .Values.state }}
   {{- $_ := set $flags "state" "/state" }}
-{{- end }}
-{{- if get .Values.flags "privacy-epsilon" }}
-  {{- $_ := set $volumes "ledger" .Values.ledger }}
-  {{- $_ := set $flags "privacy-ledger" "/ledger/account" }}
 {{- end }}
 {{- with get (dict "site" "data" "segment" "test") $party }}
   {{- $_ := required "This party reads real images; set data.claim to the volume claim that holds them." $.Values.data.claim }}
@@ -23,7 +25,7 @@
   {{- $_ := set $flags "results" "/results" }}
 {{- end }}
 {{- range $flag, $value := .Values.flags }}
-  {{- if or (hasKey $flags $flag) (eq $flag "privacy-ledger") }}
+  {{- if hasKey $flags $flag }}
     {{- fail (printf "The chart sets --%s itself; remove flags.%s." $flag $flag) }}
   {{- else if kindIs "invalid" $value }}
     {{- fail (printf "flags.%s has no value; give it one or remove it." $flag) }}

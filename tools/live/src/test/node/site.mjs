@@ -32,7 +32,6 @@ await browser.run(async () => {
   assert.match(await browser.text(page, '#batch'), /yours, most similar/);
   assert.equal(await page.locator('#gallery .probe').count(), 3);
   assert.match(await browser.text(page, '#wire'), /Outgoing: losses on real images\s+not sent/);
-  assert.match(await browser.text(page, '#budget'), /without a privacy budget/);
   assert.match(await browser.text(page, '#settings'), /asyndgan\.site\.copy-check[^]*run\.image\.size/);
   await page.locator('#zoom').selectOption('1');
   await page.locator('#opacity').fill('80');

@@ -21,7 +21,7 @@ class SchemasTest {
 
     private static final Path CURRENT = Path.of("src/main/avro");
 
-    /** A copy of {@link #CURRENT} for each release, by its version. */
+    /** A copy of {@link #CURRENT} for each release from 0.5.0 on, by its version. */
     private static final Path RELEASED = Path.of("src/released/avro");
 
     /** Shared types, which are parsed before the messages. */
@@ -30,7 +30,6 @@ class SchemasTest {
             "FieldOfViewField",
             "LabelsField",
             "ParticipationField",
-            "PrivacyField",
             "RejectionField",
             "ShareField",
             "TensorField",
@@ -52,7 +51,7 @@ class SchemasTest {
     @Test
     void isForwardAndBackwardCompatibleWithEveryRelease() throws IOException {
         Map<String, Schema> now = schemas(CURRENT);
-        assumeTrue(Files.isDirectory(RELEASED), "No version has been released yet");
+        assumeTrue(Files.isDirectory(RELEASED), "No version has been released since compatibility with 0.4.0 ended");
         for (Path release : files(RELEASED).toList()) {
             schemas(release).forEach((name, then) -> {
                 assertThat(problems(now.get(name), then))

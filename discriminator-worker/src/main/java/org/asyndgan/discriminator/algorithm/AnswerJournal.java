@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32;
@@ -16,10 +18,12 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
-import org.asyndgan.discriminator.algorithm.gradient.InputHashChain;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.port.SiteInbox;
 
 /**
@@ -168,12 +172,33 @@ public final class AnswerJournal {
     }
 
     private byte[] entry(long steps, SiteInbox.Received received) {
-        InputHashChain hash =
-                InputHashChain.beginning(engine, Long.toString(steps)).then(received.batch());
         return ByteBuffer.allocate(ENTRY_BYTES)
                 .putLong(received.offset())
-                .put(hash.bytes(), 0, HASH_BYTES)
+                .put(hash(steps, received.batch()), 0, HASH_BYTES)
                 .array();
+    }
+
+    /** Hashes the engine, the discriminator's steps, and everything in a batch that determines its answer. */
+    private byte[] hash(long steps, SyntheticBatch batch) {
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(engine.getBytes(StandardCharsets.UTF_8));
+        ByteBuffer head = ByteBuffer.allocate(5 * Long.BYTES);
+        head.putLong(steps).putLong(batch.id().sequence()).putLong(batch.size());
+        head.putLong(batch.generatedBy().epoch()).putLong(batch.generatedBy().step());
+        digest.update(head.flip());
+        for (MaskUse use : batch.masks()) {
+            digest.update(use.mask().getBytes(StandardCharsets.UTF_8));
+            digest.update((byte) use.flip());
+            digest.update(ByteBuffer.allocate(2 * Integer.BYTES)
+                    .putInt(use.top())
+                    .putInt(use.left())
+                    .flip());
+        }
+        batch.noise().forEach(level -> digest.update((byte) level.round()));
+        ByteBuffer images = ByteBuffer.allocate(batch.images().size() * Float.BYTES);
+        images.asFloatBuffer().put(batch.images().buffer());
+        digest.update(images);
+        return digest.digest();
     }
 
     private int slot(long answers) {

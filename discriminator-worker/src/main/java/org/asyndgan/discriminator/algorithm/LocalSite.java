@@ -5,19 +5,15 @@ import java.util.Optional;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
-import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.nn.network.Adam;
-import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -37,9 +33,9 @@ public record LocalSite(
         SiteDenoiser denoiser)
         implements AutoCloseable {
 
-    /** Creates a simulated site: no differential privacy, and a secret derived from the run's seed. */
+    /** Creates a simulated site, whose secret is derived from the run's seed. */
     public static LocalSite of(RunSettings run, SiteDataset dataset) {
-        return of(run, dataset, SimulatedSecret.of(run.seed(), new SiteId(dataset.site())), Optional.empty());
+        return of(run, dataset, SimulatedSecret.of(run.seed(), new SiteId(dataset.site())));
     }
 
     /**
@@ -47,50 +43,32 @@ public record LocalSite(
      *
      * @param dataset read with the run's image settings, without augmentation
      * @param secret at least 16 bytes; determines mask ids, initial weights and the choice of real samples
-     * @param account the site's differential privacy account, if any
      */
-    public static LocalSite of(RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
-        return of(run, shared(run, dataset, secret, account), secret, account);
+    public static LocalSite of(RunSettings run, SiteDataset dataset, byte[] secret) {
+        return of(run, SharedMasks.of(run, dataset, secret), secret);
     }
 
     /** Creates a site that shares exactly these masks. */
-    public static LocalSite of(RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account) {
+    public static LocalSite of(RunSettings run, SharedMasks masks, byte[] secret) {
         long weights = keyedRandomOf(run, masks.site(), secret)
                 .at("initial weights", 0)
                 .nextLong();
-        return assemble(run, masks, secret, account, run.discriminatorNetwork().open(weights));
+        return assemble(run, masks, secret, run.discriminatorNetwork().open(weights));
     }
 
-    /** Creates a site with a custom network. Under differential privacy it must not have seen the site's images. */
-    public static LocalSite of(
-            RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account, Network network) {
-        return assemble(run, shared(run, dataset, secret, account), secret, account, network);
+    /** Creates a site with a custom network. */
+    public static LocalSite of(RunSettings run, SiteDataset dataset, byte[] secret, Network network) {
+        return assemble(run, SharedMasks.of(run, dataset, secret), secret, network);
     }
 
-    /** Body masks are derived from the images, and differential privacy does not cover them. */
-    private static SharedMasks shared(
-            RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
-        return SharedMasks.of(run, account.isPresent() ? dataset.withoutBody() : dataset, secret);
-    }
-
-    private static LocalSite assemble(
-            RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account, Network network) {
-        // Muon would enlarge the noise of differential privacy to full-sized steps.
-        Optimizer optimizer = account.isPresent()
-                ? new Adam(network.parameters(), AdamSettings.GAN)
-                : run.discriminatorNetwork().optimizer(network.parameters());
+    private static LocalSite assemble(RunSettings run, SharedMasks masks, byte[] secret, Network network) {
+        Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
-        RunSettings own = account.isPresent() ? run : DiscriminatorAugmentation.enforced(run, masks);
+        RunSettings own = DiscriminatorAugmentation.enforced(run, masks);
         RealSamples real = RealSamples.of(own, masks, keyedRandom);
         WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
-        var discriminator = new SiteDiscriminator(own, network, optimizer, masks, real, warmUp, account);
-        DenoiserPlan plan = denoiserPlan(run, masks, secret);
-        return new LocalSite(
-                masks,
-                network,
-                discriminator,
-                account.isPresent() ? plan.excluded(DenoiserVerdict.DIFFERENTIAL_PRIVACY) : plan,
-                new SiteDenoiser());
+        var discriminator = new SiteDiscriminator(own, network, optimizer, masks, real, warmUp);
+        return new LocalSite(masks, network, discriminator, denoiserPlan(run, masks, secret), new SiteDenoiser());
     }
 
     /** Returns the plan of a site that trains a denoiser under the standard guard, if the run and its data allow one. */

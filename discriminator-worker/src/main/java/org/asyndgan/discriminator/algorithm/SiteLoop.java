@@ -76,8 +76,7 @@ public final class SiteLoop {
      * @param session a random id, regenerated whenever the worker starts
      * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
      * @param nanoTime monotonic clock, used only to measure computing times
-     * @throws IllegalArgumentException if real scores, the copy check or a denoiser are combined with differential
-     *     privacy, or if the site has answered from another denoiser
+     * @throws IllegalArgumentException if the site has answered from another denoiser
      */
     public <L extends SiteInbox & SiteOutbox> SiteLoop(
             SiteDiscriminator discriminator,
@@ -90,17 +89,6 @@ public final class SiteLoop {
             AnswerJournal journal,
             LongSupplier nanoTime,
             SiteObserver observer) {
-        if (sendsRealScores && discriminator.privacy().isPresent()) {
-            throw new IllegalArgumentException(
-                    "Scores of real images are not covered by differential privacy; leave send-real-scores off");
-        }
-        if (copyCheck.isPresent() && discriminator.privacy().isPresent()) {
-            throw new IllegalArgumentException(
-                    "Alarms of the copy check are not covered by differential privacy; turn it off");
-        }
-        if (denoiser.isLoaded() && discriminator.privacy().isPresent()) {
-            throw new IllegalArgumentException("A denoiser is not covered by differential privacy; leave it out");
-        }
         if (denoiser.isLoaded() && !journal.allowsDenoiser(denoiser.fingerprint())) {
             throw new IllegalArgumentException("The site has answered from another denoiser; leave this one out");
         }
@@ -195,11 +183,6 @@ public final class SiteLoop {
         if (!passesCopyCheck(received)) {
             return;
         }
-        if (!responderFor(received.batch()).pay(received.batch(), /* wasAnswered= */ false)) {
-            // Leave the batch unanswered, because the budget may be raised later.
-            leave(Participation.BUDGET_SPENT);
-            return;
-        }
         long stepsBefore = discriminator.steps();
         SiteAnswer answer = answerOrLeave(received.batch());
         if (answer instanceof SiteGradient gradient) {
@@ -269,7 +252,6 @@ public final class SiteLoop {
         boolean passes = copyCheck.isEmpty()
                 || Overlap.run(
                         "copy-check", () -> copyCheck.get().passesAgain(revealed), () -> responder.prepare(batch));
-        responder.pay(batch, /* wasAnswered= */ true);
         SiteAnswer answer = answerOrLeave(batch);
         position = received.offset() + 1;
         replayed++;
@@ -397,9 +379,7 @@ public final class SiteLoop {
 
     private void present() {
         CopyCheckStatus copies = copyCheck.map(CopyCheck::status).orElse(CopyCheckStatus.OFF);
-        outbox.present(discriminator
-                .masks()
-                .manifest(session, participation, copies, discriminator.privacy(), denoiser.isLoaded()));
+        outbox.present(discriminator.masks().manifest(session, participation, copies, denoiser.isLoaded()));
     }
 
     private boolean isJoined() {

@@ -4,6 +4,6 @@
  *
  * <p>Read {@link org.asyndgan.discriminator.algorithm.SiteLoop} first. It publishes what {@code outgoing} selects, and
  * answers each batch with what {@code gradient} computes. {@code copycheck} stops the answers if the generator copies
- * the site's images, and {@code privacy} accounts for differential privacy.
+ * the site's images, and {@code secret} hides the site's random choices from the centre.
  */
 package org.asyndgan.discriminator.algorithm;

@@ -11,7 +11,6 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.page.ClassColours;
@@ -118,10 +117,6 @@ public final class SiteView {
         shown.problem = "";
     }
 
-    public synchronized void stated(PrivacyStatement statement) {
-        shown.budget = statement;
-    }
-
     /** Shows a problem until the next snapshot is saved. */
     public synchronized void problem(String what) {
         shown.problem = what;
@@ -139,7 +134,6 @@ public final class SiteView {
                 shown.refused,
                 shown.real.isPresent() ? shown.gallery.pinLatest().orElse(null) : null,
                 shown.snapshotAt,
-                shown.budget,
                 shown.real.isPresent() ? shown.denoiser : null,
                 shown.real.isPresent() ? shown.gallery.entries() : List.of(),
                 shown.series.names());
@@ -168,7 +162,6 @@ public final class SiteView {
         List<Reconstruction> closest = List.of();
         Facts facts;
         DenoiserStatus denoiser;
-        PrivacyStatement budget;
         Long snapshotAt;
         String state = "waiting for a run";
         String problem = "";
@@ -205,7 +198,6 @@ public final class SiteView {
             long refused,
             Judged judged,
             Long snapshotAt,
-            PrivacyStatement budget,
             DenoiserStatus denoiser,
             List<Judged> gallery,
             List<String> seriesNames) {}

@@ -32,7 +32,6 @@ import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Recons
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker.TrainingProgress;
 import org.asyndgan.imaging.dataset.CaseCache;
@@ -40,7 +39,6 @@ import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -59,7 +57,7 @@ import org.asyndgan.schemas.SiteStatusField;
 /**
  * Writes everything that a site would publish on joining a run to a folder, so that it can be reviewed first.
  *
- * <p>It uses the same codecs as Kafka and spends no privacy budget. It creates the site's secret if that is missing.
+ * <p>It uses the same codecs as Kafka. It creates the site's secret if that is missing.
  * If the run is within the policy, it trains and checks the denoiser as the worker would.
  *
  * <ul>
@@ -107,9 +105,8 @@ final class DryRun {
     String write(Path folder, TrainingProgress progress) {
         CaseCache cache = SiteImages.cache(state, site + ".dry-run");
         try {
-            List<String> lines = new ArrayList<>(SiteImages.names(properties, state, run));
-            lines.add(write(
-                    folder, SiteImages.read(properties, SiteImages.list(properties, state), cache, run, 0), progress));
+            List<String> lines = new ArrayList<>(SiteImages.names(properties, run));
+            lines.add(write(folder, SiteImages.read(properties, SiteImages.list(properties), cache, run, 0), progress));
             return String.join("\n", lines);
         } finally {
             cache.discard();
@@ -119,17 +116,11 @@ final class DryRun {
     private String write(Path folder, SiteImages images, TrainingProgress progress) {
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
         SharedMasks masks = images.shared(properties, secret);
-        Optional<PrivacyStatement> privacy = properties
-                .ledger()
-                .map(LedgerState::readOrEmpty)
-                .map(ledgerState -> LedgerAccount.plan(properties, images, ledgerState)
-                        .statement(ledgerState.epsilon(properties.privacyDelta())));
         DenoiserPlan plan = images.denoiserPlan(properties, masks, secret);
         SiteManifest manifest = masks.manifest(
                 UUID.randomUUID().toString(),
                 Participation.JOINED,
                 properties.initialCopyCheck(),
-                privacy,
                 plan.obstacle().isEmpty());
         Optional<String> violation = policyViolation(images, masks);
         try {
@@ -145,7 +136,7 @@ final class DryRun {
             JSON.writeValue(
                     folder.resolve("manifest.json").toFile(),
                     plain(topics.sites(site).encode(manifest), ""));
-            JSON.writeValue(folder.resolve("events.json").toFile(), firstEvents(privacy));
+            JSON.writeValue(folder.resolve("events.json").toFile(), firstEvents());
             Files.writeString(folder.resolve("later.txt"), later());
             Files.writeString(folder.resolve("run.json"), run.toJson());
             Files.write(
@@ -208,20 +199,12 @@ final class DryRun {
         JSON.writeValue(folder.resolve("masks.json").toFile(), records);
     }
 
-    private List<Object> firstEvents(Optional<PrivacyStatement> privacy) {
+    private List<Object> firstEvents() {
         List<Object> events = new ArrayList<>();
         Telemetry telemetry = local.publishingAs(
                 RunEvent.sourceOf(site),
                 event -> events.add(plain(topics.events(site).encode(event), "")));
-        new SiteTelemetry(
-                        properties,
-                        telemetry,
-                        new SiteView(),
-                        () -> privacy,
-                        next -> {},
-                        () -> {},
-                        published -> {},
-                        alarm -> "")
+        new SiteTelemetry(properties, telemetry, new SiteView(), next -> {}, () -> {}, published -> {}, alarm -> "")
                 .started(0, 0);
         return events;
     }
@@ -241,9 +224,9 @@ final class DryRun {
     }
 
     private Optional<String> policyViolation(SiteImages images, SharedMasks masks) {
-        var policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), UnaryOperator.identity());
+        var policy = new SitePolicy(policyProperties, UnaryOperator.identity());
         try {
-            policy.check(images, masks, properties.effectiveCopyCheck());
+            policy.check(images, masks, properties.copyCheck());
             return Optional.empty();
         } catch (CodedException e) {
             String verdict = "The site would decline the run. " + e.getMessage();
@@ -290,14 +273,13 @@ final class DryRun {
                                 + " (send-real-scores)."
                         : "It does not send the losses and scores of its real images, or its compute times: these"
                                 + " fields stay empty.",
-                switch (properties.effectiveCopyCheck()) {
+                switch (properties.copyCheck()) {
                     case PAUSE ->
                         "If a synthetic image copies a real one, it pauses and notifies the centre, without"
                                 + " identifying the image.";
-                    case OFF ->
-                        "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
+                    case OFF -> "It does not compare synthetic images with its real ones (copy-check).";
                 },
-                privacy(manifest),
+                "There is no formal privacy guarantee for its images or its masks: answers carry information about its images (docs/privacy.md).",
                 "TEXT THAT IS BURNED INTO THE IMAGES, such as names, must be removed first. The networks can learn it and repeat it, and no check finds it.",
                 "What stays at the site: its images, its networks, file names, patient ids, and which mask belongs to which image.");
     }
@@ -320,8 +302,8 @@ final class DryRun {
         if (!run.image().body()) {
             return "";
         }
-        if (!properties.sharesBody()) {
-            return "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy).\n";
+        if (properties.withholdBody()) {
+            return "The run asks for body masks, but the site withholds them (withhold-body).\n";
         }
         return "Each mask includes a BODY MASK, derived from the image's pixels: "
                 + (run.dataset().hasVolumes()
@@ -348,15 +330,6 @@ final class DryRun {
         return "It would publish the SLICE ORDER: which masks form a volume, and their distance."
                 + " The centre then has each scan's labels in 3-D."
                 + " --withhold-slice-order keeps the order at the site.\n";
-    }
-
-    private static String privacy(SiteManifest manifest) {
-        return manifest.privacy()
-                .map(statement -> "Its images are protected by differential privacy: " + statement.description()
-                        + ", for " + counted(statement.units(), statement.unit()) + ". The masks are not.")
-                .orElse(
-                        "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon): answers"
-                                + " carry information about its images (docs/privacy.md).");
     }
 
     private static String counted(long count, String noun) {

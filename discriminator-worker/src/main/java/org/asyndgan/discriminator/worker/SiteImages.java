@@ -10,6 +10,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -50,25 +51,13 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         return state.resolve("image-cache");
     }
 
-    /**
-     * Lists the site's files and runs the checks that do not depend on a run.
-     *
-     * @param state the state folder, which must not contain the ledger
-     */
-    static SiteFolder list(SiteProperties properties, Path state) {
-        return checked(properties, state, () -> SiteFolder.open(Path.of(properties.data())));
+    /** Lists the site's files and runs the checks that do not depend on a run. */
+    static SiteFolder list(SiteProperties properties) {
+        return checked(properties, () -> SiteFolder.open(Path.of(properties.data())));
     }
 
     /** Like {@link #list}, for cases that need not come from a scan of the folder. */
-    static SiteFolder checked(SiteProperties properties, Path state, Supplier<SiteFolder> cases) {
-        if (properties
-                .ledger()
-                .filter(ledger -> ledger.startsWith(state.toAbsolutePath().normalize()))
-                .isPresent()) {
-            throw SettingsException.refused(
-                    "privacy-ledger " + properties.privacyLedger() + " is inside the state folder " + state
-                            + ", which may be deleted or restored from a backup; put the ledger elsewhere");
-        }
+    static SiteFolder checked(SiteProperties properties, Supplier<SiteFolder> cases) {
         LabelMapping mapping =
                 Settings.mapped(SiteProperties.PREFIX + ".label-map", () -> LabelMapping.parse(properties.labelMap()));
         if (!mapping.sites().stream().allMatch(properties.name()::equals)) {
@@ -77,20 +66,6 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         }
         SiteFolder folder = cases.get().named(properties.name()).with(mapping);
         folder.require(Split.TRAIN, 1);
-        boolean lacksPatient = folder.cases(Split.TRAIN).stream()
-                .anyMatch(files -> files.patient().isEmpty());
-        if (properties.privacyUnit() == PrivacyUnit.PATIENT && lacksPatient) {
-            throw SettingsException.refused("privacy-unit=patient needs the patient of every training image; add a"
-                    + " column patient to manifest.csv, or set privacy-unit=image, which is a weaker guarantee");
-        }
-        if (properties.privacyEpsilon() != null
-                && properties.privacyUnit() == null
-                && lacksPatient
-                && !folder.patients(Split.TRAIN).isEmpty()) {
-            throw SettingsException.refused("manifest.csv names the patient of some training images but not of all, so"
-                    + " differential privacy cannot protect patients; add the missing ids, or set privacy-unit=image,"
-                    + " which is a weaker guarantee");
-        }
         return folder;
     }
 
@@ -116,10 +91,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
         channels.findings().forEach(finding -> LOG.warn("{}", finding));
         channels.requireAccepted(properties.accepted());
-        boolean skipsBody = run.image().body() && !properties.sharesBody();
+        boolean skipsBody = run.image().body() && properties.withholdBody();
         DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
-        var progress = new LoadProgress(
-                run, folder, heldBytes, properties.denoiserExclusion().isEmpty());
+        var progress = new LoadProgress(run, folder, heldBytes, !properties.withholdDenoiser());
         InspectedSite read =
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
         SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
@@ -137,8 +111,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */
-    static List<String> names(SiteProperties properties, Path state, RunSettings run) {
-        SiteFolder folder = list(properties, state).numberedAs(run.classTable());
+    static List<String> names(SiteProperties properties, RunSettings run) {
+        SiteFolder folder = list(properties).numberedAs(run.classTable());
         return NameCheck.of(new DatasetFolder(Path.of(properties.data()), List.of(folder)), run.dataset())
                 .findings();
     }
@@ -194,7 +168,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     /** Returns how the site would train its denoiser on these masks. */
     DenoiserPlan denoiserPlan(SiteProperties properties, SharedMasks masks, byte[] secret) {
         DenoiserPlan plan = LocalSite.denoiserPlan(run, masks, secret);
-        return properties.denoiserExclusion().map(plan::excluded).orElse(plan);
+        return properties.withholdDenoiser() ? plan.excluded(DenoiserVerdict.DECLINED) : plan;
     }
 
     /** The patient id of each training image; empty if any is missing. */

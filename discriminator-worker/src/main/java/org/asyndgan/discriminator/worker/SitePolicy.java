@@ -48,21 +48,17 @@ final class SitePolicy {
             "draft.siteSteps=0..20000",
             "generator.realMasks=false");
 
-    /** Overrides for a site with differential privacy, whose guarantee does not depend on the network. */
-    static final List<String> DIFFERENTIAL_PRIVACY_RULES = List.of("discriminator.kind=any");
-
     private final Map<String, Rule> rules = new LinkedHashMap<>();
     private final PolicyProperties properties;
     private final UnaryOperator<RunSettings> runFlags;
 
     /** Creates the policy; each run flag adds a rule that allows one value. Throws ADG-503 for an invalid rule. */
-    SitePolicy(PolicyProperties properties, boolean hasDifferentialPrivacy, UnaryOperator<RunSettings> runFlags) {
+    SitePolicy(PolicyProperties properties, UnaryOperator<RunSettings> runFlags) {
         this.properties = properties;
         this.runFlags = runFlags;
         List<String> texts = new ArrayList<>();
         if (approval() != Approval.DANGEROUSLY_UNCHECKED) {
             texts.addAll(DEFAULT_RULES);
-            texts.addAll(hasDifferentialPrivacy ? DIFFERENTIAL_PRIVACY_RULES : List.of());
         }
         texts.addAll(properties.allow());
         for (String text : texts) {

@@ -157,7 +157,6 @@ public final class SitePurge {
                 log.sibling(".answers"),
                 "the count and checksums of the answers sent, which limit what the centre can ask");
         keep(log.sibling(".secret"), "the site's random secret");
-        out.accept("Kept the privacy ledger, if the site has one: without it, the same budget could be spent again.");
         for (AuditEntry seen : approvedRuns()) {
             out.accept("Run " + seen.run() + " is still approved, so its list of file names and patient ids is kept in "
                     + ApprovedFiles.folder(log)

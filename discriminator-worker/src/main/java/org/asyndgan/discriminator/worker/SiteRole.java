@@ -26,10 +26,7 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
-import org.asyndgan.discriminator.algorithm.gradient.DpSgdSettings;
-import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
@@ -43,7 +40,6 @@ import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -117,8 +113,6 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     /** Heap used by the images of the open run; 0 between runs. */
     private long heldBytes;
 
-    private Optional<LedgerAccount> account = Optional.empty();
-
     /** Fails fast if the settings or folders are unusable for any run. */
     SiteRole(
             SiteProperties properties,
@@ -136,13 +130,13 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         this.servesOneRun = worker.run() != null;
         this.cache = SiteImages.cache(state, properties.site() + (servesOneRun ? ".run-" + worker.run() : ""));
         this.view = view;
-        this.policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), arguments.runFlags());
+        this.policy = new SitePolicy(policyProperties, arguments.runFlags());
         this.link = link;
         this.files = new ApprovedFiles(Path.of(properties.data()), cache, decisions.log());
         // With an open run the worker must start in any case, to serve it or to tell the centre why it cannot.
         if (decisions.log().history().openRuns().isEmpty()) {
             try {
-                SiteImages.list(properties, state);
+                SiteImages.list(properties);
             } catch (RuntimeException e) {
                 throw SiteImages.withoutFileNames(properties, e);
             }
@@ -202,6 +196,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     @Override
     public SiteRuns.Review review(RunSettings run) {
         try {
+            requireNoEarlierPrivacy(run);
             policy.check(run);
             run.requireNetworksFit();
             return reviewFiles(run);
@@ -211,12 +206,27 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                     : new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
             Participation participation =
                     switch (error.code()) {
-                        case BUDGET_SPENT -> Participation.BUDGET_SPENT;
+                        case PRIVACY_REMOVED -> Participation.failed(error.code());
                         case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
                             new Participation(ParticipationState.DECLINED, error.getMessage());
                         default -> cannotLoad(run, error.code());
                     };
             return new SiteRuns.Refusal(participation, error.getMessage());
+        }
+    }
+
+    /** An automatic approval would otherwise continue such a run without the protection that was agreed to. */
+    private void requireNoEarlierPrivacy(RunSettings run) {
+        Map<String, String> terms = decisions
+                .log()
+                .history()
+                .approvedTerms(SiteDecisions.sha256(run))
+                .orElse(Map.of());
+        if (terms.containsKey(SiteProperties.PREFIX + ".privacy-epsilon")) {
+            throw new CodedException(
+                    ErrorCode.PRIVACY_REMOVED,
+                    "The run was approved with differential privacy, which has been removed, so the site does not"
+                            + " continue it. Decline the run, and read docs/privacy.md before you approve a new one.");
         }
     }
 
@@ -267,16 +277,10 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         SiteImages images = reading(
                 run,
                 () -> SiteImages.read(
-                        properties,
-                        SiteImages.checked(properties, state, () -> files.open(list)),
-                        cache,
-                        run,
-                        heldBytes));
+                        properties, SiteImages.checked(properties, () -> files.open(list)), cache, run, heldBytes));
         PreparedRun prepared = prepare(images);
         lastReviewed = Optional.of(prepared);
         SharedMasks masks = prepared.masks();
-        Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
-                .statement(book(folder).epsilon(properties.privacyDelta())));
         Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
         terms.put("data.images", Integer.toString(masks.images()));
         terms.put("data.patients", Long.toString(images.patientCount()));
@@ -290,8 +294,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                                 properties,
                                 images,
                                 images.denoiserPlan(properties, masks, secret),
-                                masks.manifest(
-                                        session, Participation.JOINED, properties.initialCopyCheck(), privacy, false))
+                                masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), false))
                         + noteOnAddedFiles(run, list),
                 terms,
                 prepared.examples());
@@ -328,8 +331,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 images.run().name(),
                 images.dataset().trainSize());
         SharedMasks masks = images.shared(properties, secret);
-        policy.check(images, masks, properties.effectiveCopyCheck());
-        return new PreparedRun(images, masks, properties.effectiveCopyCheck());
+        policy.check(images, masks, properties.copyCheck());
+        return new PreparedRun(images, masks, properties.copyCheck());
     }
 
     /** A fault of the folder or the disk says nothing about the run, so the site waits for its repair. */
@@ -402,7 +405,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private RunTask start(RunContext context) {
         PreparedRun prepared = lastReviewed.orElseThrow();
         lastJoined = lastReviewed;
-        holdImagesAndLedger(context, prepared.images());
+        holdImages(context, prepared.images());
         OpenRun open = openSite(context, prepared);
         DenoiserTraining training = openDenoiser(context, open);
         Supplier<RunTask> join = () -> join(context, open, training);
@@ -412,23 +415,19 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         training, open.telemetry(), runs::announceTraining, () -> unlessAbandoned(context, join));
     }
 
-    /** Pins the images in the cache, and locks the privacy ledger, until the run is closed. */
-    private void holdImagesAndLedger(RunContext context, SiteImages images) {
+    /** Pins the images in the cache until the run is closed. */
+    private void holdImages(RunContext context, SiteImages images) {
         cache.pin();
         heldBytes = images.heapBytes();
         context.own((AutoCloseable) () -> {
             cache.release();
             heldBytes = 0;
-            account = Optional.empty();
         });
-        String name = context.run().name();
-        account = properties.ledger().map(ledger -> context.own(new LedgerAccount(ledger, name, plan(images, ledger))));
     }
 
     private OpenRun openSite(RunContext context, PreparedRun prepared) {
         RunSettings run = context.run();
-        LocalSite site =
-                context.own(LocalSite.of(run, prepared.masks(), secret, account.map(PrivacyAccount.class::cast)));
+        LocalSite site = context.own(LocalSite.of(run, prepared.masks(), secret));
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
@@ -437,10 +436,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         AnswerJournal sent = AnswerJournal.open(journals.resolve(SiteDecisions.sha256(run)), run, Engine.fingerprint());
         SiteTelemetry telemetry = newTelemetry(context, prepared.images(), site, sent);
         TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
-                .with("hash of images and secret", site.masks().fingerprint())
-                .with(
-                        "differential privacy",
-                        account.map(own -> own.training().identity()).orElse("off"));
+                .with("hash of images and secret", site.masks().fingerprint());
         // Fails now, not after the denoiser's training, if the folder belongs to another training.
         new SnapshotFolder(context.state(), identity, warning -> {}).requireSameTraining();
         return new OpenRun(prepared, site, sent, telemetry, identity);
@@ -452,7 +448,6 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 properties,
                 context.telemetry(),
                 view,
-                site.discriminator()::privacy,
                 next -> runs.changing(run, next),
                 runs::sending,
                 new SentCounts(decisions, run, site.masks().count(), sent::count, sent::drafts)::record,
@@ -534,15 +529,6 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             view.releaseImages();
             cache.discard();
         }
-    }
-
-    private DpSgdSettings plan(SiteImages images, Path ledger) {
-        return LedgerAccount.plan(properties, images, book(ledger));
-    }
-
-    /** An open ledger is not read again: closing a second channel to its file would release the lock. */
-    private LedgerState book(Path ledger) {
-        return account.map(LedgerAccount::state).orElseGet(() -> LedgerState.readOrEmpty(ledger));
     }
 
     /** Shows an error of reading the data on the site's page, and throws it without file names. */

@@ -516,7 +516,7 @@ final class SiteRuns implements RunSelector {
     /** Access to the site's data and connection. */
     interface Site {
 
-        /** Looks for changes in the site's files, and checks a run against its policy, data, memory and budget. */
+        /** Looks for changes in the site's files, and checks a run against its policy, data and memory. */
         Review review(RunSettings run);
 
         /** Whether a file that was approved for a run is missing or has changed. */
@@ -549,14 +549,7 @@ final class SiteRuns implements RunSelector {
         SiteManifest manifest(SiteId site, String session) {
             return hasCopyAlarm
                     ? new SiteManifest(
-                            site,
-                            session,
-                            participation,
-                            0,
-                            0,
-                            CopyCheckStatus.ALARM,
-                            Optional.empty(),
-                            /* hasDenoiser= */ false)
+                            site, session, participation, 0, 0, CopyCheckStatus.ALARM, /* hasDenoiser= */ false)
                     : SiteManifest.stateOnly(site, session, participation);
         }
     }

@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.worker;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.RunTask;
 
@@ -47,9 +46,7 @@ final class SiteTask implements RunTask {
 
     @Override
     public void finish() {
-        if (runs.target().is(ParticipationState.BUDGET_SPENT)) {
-            telemetry.budgetSpent();
-        } else if (!isDone()) {
+        if (!isDone()) {
             loop.ifPresent(SiteLoop::snapshot);
             telemetry.finished();
         }

@@ -3,12 +3,10 @@ package org.asyndgan.discriminator.worker;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
@@ -17,7 +15,6 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -40,8 +37,8 @@ final class SiteTelemetry implements SiteObserver {
     private static final EventType TRAINED =
             EventType.info("trained").gauge("asyndgan.site.denoiser.used", "used", "site");
     private static final EventType STARTED =
-            withBudget(EventType.info("started").published().health("joined at position {position}", BATCHES));
-    private static final EventType ANSWERED = withBudget(EventType.info("answered")
+            EventType.info("started").published().health("joined at position {position}", BATCHES);
+    private static final EventType ANSWERED = EventType.info("answered")
             .publishedWithoutText()
             .every(100)
             .health("answered batch {batch} of step {step}", BATCHES)
@@ -52,7 +49,7 @@ final class SiteTelemetry implements SiteObserver {
             .gauge("asyndgan.site.discriminator.loss", "discriminatorLoss", "site")
             .gauge("asyndgan.site.adversarial.loss", "adversarialLoss", "site")
             .gauge("asyndgan.site.score", "realScore", "site", "of=real")
-            .gauge("asyndgan.site.score", "fakeScore", "site", "of=fake"));
+            .gauge("asyndgan.site.score", "fakeScore", "site", "of=fake");
     private static final EventType DENOISED = EventType.info("denoised")
             .publishedWithoutText()
             .every(100)
@@ -78,7 +75,6 @@ final class SiteTelemetry implements SiteObserver {
     private final SiteProperties properties;
     private final Telemetry telemetry;
     private final SiteView view;
-    private final Supplier<Optional<PrivacyStatement>> privacy;
     private final Consumer<Participation> onChange;
     private final Runnable onSending;
     private final LongConsumer onSent;
@@ -90,7 +86,6 @@ final class SiteTelemetry implements SiteObserver {
             SiteProperties properties,
             Telemetry telemetry,
             SiteView view,
-            Supplier<Optional<PrivacyStatement>> privacy,
             Consumer<Participation> onChange,
             Runnable onSending,
             LongConsumer onSent,
@@ -98,17 +93,10 @@ final class SiteTelemetry implements SiteObserver {
         this.properties = properties;
         this.telemetry = telemetry;
         this.view = view;
-        this.privacy = privacy;
         this.onChange = onChange;
         this.onSending = onSending;
         this.onSent = onSent;
         this.onAlarm = onAlarm;
-    }
-
-    private static EventType withBudget(EventType type) {
-        return type.gauge("asyndgan.site.privacy.spent", "epsilonSpent", "site")
-                .gauge("asyndgan.site.privacy.epsilon", "epsilon", "site")
-                .gauge("asyndgan.site.privacy.delta", "delta", "site");
     }
 
     /** Called after each step of the denoiser's training. The loss depends on real images, so it stays at the site. */
@@ -261,10 +249,6 @@ final class SiteTelemetry implements SiteObserver {
         view.problem(why);
     }
 
-    void budgetSpent() {
-        retired(LedgerAccount.spent(privacy.get().orElseThrow()));
-    }
-
     /** Publishes only the error code, because the message may name the site's folders. */
     void retired(CodedException why) {
         event(RETIRED)
@@ -301,16 +285,7 @@ final class SiteTelemetry implements SiteObserver {
     private Telemetry.Event event(EventType type) {
         Telemetry.Event event =
                 telemetry.event(type).local("site", properties.name()).with("answers", answers);
-        Optional<PrivacyStatement> stated = privacy.get();
-        event.data(new SiteStatus(
-                answers, stated.map(PrivacyStatement::description).orElse(""), type == COPY_ALARM));
-        stated.ifPresent(statement -> {
-            view.stated(statement);
-            event.with("privacy", statement.description())
-                    .with("epsilonSpent", statement.spent())
-                    .with("epsilon", statement.epsilon())
-                    .with("delta", statement.delta());
-        });
+        event.data(new SiteStatus(answers, type == COPY_ALARM));
         return event;
     }
 }

@@ -87,7 +87,6 @@ function show() {
   showSeries();
   showDiscriminator();
   showWire();
-  showBudget();
   showSettings();
 }
 
@@ -304,20 +303,6 @@ function showWire() {
     row.append(head, element('td', much), element('td', meaning, 'text wraps'));
     return row;
   }));
-}
-
-function showBudget() {
-  if (!site.facts) return;
-  const budget = site.budget;
-  find('budget-meter').hidden = !budget;
-  find('budget').textContent = budget
-    ? `Epsilon ${number(budget.spent)} of ${number(budget.epsilon)} spent at delta ${budget.delta}, per ${budget.unit}. The site leaves the run when it is spent.`
-    : 'This site trains without a privacy budget: it adds no noise and has no differential privacy.';
-  if (budget) {
-    find('budget-meter').max = budget.epsilon;
-    find('budget-meter').value = budget.spent;
-    find('budget-meter').setAttribute('aria-label', 'Epsilon spent');
-  }
 }
 
 function settings() {

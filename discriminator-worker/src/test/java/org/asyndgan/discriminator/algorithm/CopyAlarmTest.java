@@ -1,22 +1,18 @@
 package org.asyndgan.discriminator.algorithm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.RUN;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Mode;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
-import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
 import org.asyndgan.discriminator.algorithm.gradient.TinySite;
-import org.asyndgan.discriminator.fixture.MemoryAccount;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.Momentum;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -43,7 +39,6 @@ class CopyAlarmTest {
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<CopyCheck.Alarm> alarms = new ArrayList<>();
     private final AnswerJournal sent = AnswerJournal.inMemory(RUN);
-    private Optional<PrivacyAccount> account = Optional.empty();
     private SiteDiscriminator discriminator;
 
     @Test
@@ -91,7 +86,7 @@ class CopyAlarmTest {
     @Test
     void checkingChangesNoAnswerAndARefusedBatchLeavesNoTrace() {
         SiteDiscriminator unchecked =
-                TinySite.discriminator(RUN, site.masks(), account, network -> new Momentum(network.parameters()));
+                TinySite.discriminator(RUN, site.masks(), network -> new Momentum(network.parameters()));
         SiteAnswer first = unchecked.answer(site.batch(0, 0, honest));
         SiteAnswer second = unchecked.answer(site.batch(1, 0, honest));
         send(honest, honest, site.real(3));
@@ -148,13 +143,6 @@ class CopyAlarmTest {
         assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteRefusal.class);
     }
 
-    @Test
-    void refusesToCheckUnderDifferentialPrivacy() {
-        account = Optional.of(new MemoryAccount(6, 10));
-
-        assertThatThrownBy(() -> run(Mode.PAUSE)).hasMessageContaining("not covered by differential privacy");
-    }
-
     private static SiteGradient asSent(SiteAnswer answer) {
         return EightBitGradient.rounded(((SiteGradient) answer).withoutRealImages());
     }
@@ -178,8 +166,7 @@ class CopyAlarmTest {
                 alarms.add(alarm);
             }
         };
-        discriminator =
-                TinySite.discriminator(RUN, site.masks(), account, network -> new Momentum(network.parameters()));
+        discriminator = TinySite.discriminator(RUN, site.masks(), network -> new Momentum(network.parameters()));
         SiteLoop loop = new SiteLoop(
                 discriminator,
                 new SiteDenoiser(),

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
-import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.TinySite;
-import org.asyndgan.discriminator.fixture.MemoryAccount;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Participation;
@@ -42,7 +40,6 @@ class SiteLoopTest {
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<SiteReport> seen = new ArrayList<>();
     private final List<String> reported = new ArrayList<>();
-    private Optional<PrivacyAccount> account = Optional.empty();
     private boolean sendsRealScores;
     private long nanos;
     private TinySite site;
@@ -72,14 +69,12 @@ class SiteLoopTest {
     }
 
     @Test
-    void sendsScoresOnRequestButNeverUnderDifferentialPrivacy() {
+    void sendsScoresOnRequest() {
         sendsRealScores = true;
         sendBatches(1);
         drain(start());
-        account = Optional.of(new MemoryAccount(4, 10));
 
         assertThat(((SiteGradient) log.sent.get(0)).report().realScore()).isPresent();
-        assertThatThrownBy(this::start).hasMessageContaining("not covered by differential privacy");
     }
 
     @Test
@@ -120,8 +115,7 @@ class SiteLoopTest {
     }
 
     @Test
-    void refusesAnInvalidBatchAndAnUnreadableRecordOnceAndFreeOfCharge() {
-        account = Optional.of(new MemoryAccount(4, 2));
+    void refusesAnInvalidBatchAndAnUnreadableRecordOnce() {
         sendBatches(1);
         log.batches.add(new SiteInbox.Received(site.batch(10), 1));
         log.batches.add(new SiteInbox.Invalid(2, "is no Avro"));
@@ -155,7 +149,6 @@ class SiteLoopTest {
 
     @Test
     void recoversIfRecordsExpireDuringAReplay() {
-        account = Optional.of(new MemoryAccount(4, 100));
         sendBatches(6);
         drain(start());
         SiteLoop loop = start();
@@ -170,19 +163,6 @@ class SiteLoopTest {
         assertThat(reported).containsOnlyOnce("lost 3 to 6");
         assertThat(answered()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
         assertThat(TinySite.weights(discriminator)).isEqualTo(weights);
-    }
-
-    @Test
-    void leavesWhenItsBudgetIsSpentAndStaysAwayAfterARestart() {
-        account = Optional.of(new MemoryAccount(4, 3));
-        sendBatches(5);
-        drain(start());
-
-        drain(start());
-
-        assertThat(log.participation).isEqualTo(Participation.BUDGET_SPENT);
-        assertThat(log.sent).hasSize(3);
-        assertThat(log.presented).endsWith(ParticipationState.BUDGET_SPENT);
     }
 
     @Test
@@ -241,10 +221,8 @@ class SiteLoopTest {
         assertThat(discriminator.steps()).isEqualTo(10);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void pausesAtAReplayOfOtherBatchesThanItAnswered(boolean isPrivate) {
-        account = isPrivate ? Optional.of(new MemoryAccount(4, 100)) : Optional.empty();
+    @Test
+    void pausesAtAReplayOfOtherBatchesThanItAnswered() {
         sendBatches(3);
         drain(start());
         log.batches.set(
@@ -320,10 +298,8 @@ class SiteLoopTest {
         assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void resumesOnAnotherEngineAfterACrashWithoutRecomputingAnAnswer(boolean isPrivate) {
-        account = isPrivate ? Optional.of(new MemoryAccount(4, 100)) : Optional.empty();
+    @Test
+    void resumesOnAnotherEngineAfterACrashWithoutRecomputingAnAnswer() {
         sendBatches(3);
         drain(start());
         log.answered = 2;
@@ -337,22 +313,6 @@ class SiteLoopTest {
         assertThat(log.presented).containsOnly(ParticipationState.JOINED);
         assertThat(answered()).containsExactly(0L, 1L, 2L, Long.MAX_VALUE, 3L, 4L);
         assertThat(TinySite.weights(discriminator)).isEqualTo(weights);
-    }
-
-    /** Skipped answers change the learning rate, so the same batches lead to other weights and need new noise. */
-    @Test
-    void chargesAgainForBatchesThatAreDeletedAndSentAgain() {
-        account = Optional.of(new MemoryAccount(4, 3));
-        sendBatches(3);
-        drain(start());
-        log.first = 3;
-        log.batches.add(new SiteInbox.Received(site.batch(1), 3));
-
-        drain(start());
-        drain(start());
-
-        assertThat(gradients()).hasSize(3);
-        assertThat(log.participation).isEqualTo(Participation.BUDGET_SPENT);
     }
 
     @Test
@@ -427,7 +387,7 @@ class SiteLoopTest {
                 reported.add("lost " + from + " to " + to);
             }
         };
-        discriminator = site.discriminator(TinySite.RUN, account);
+        discriminator = site.discriminator(TinySite.RUN);
         var cadence = new SnapshotSchedule(snapshots, () -> 0, observer);
         SiteLoop loop = new SiteLoop(
                 discriminator,

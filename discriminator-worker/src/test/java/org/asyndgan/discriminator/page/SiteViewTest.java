@@ -17,7 +17,6 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -93,15 +92,6 @@ class SiteViewTest {
         assertThat(gallery)
                 .allSatisfy(one ->
                         assertThat(view.image(one.number(), one.rows().get(0))).isPresent());
-    }
-
-    @Test
-    void reportsThePrivacyBudgetThatTheSiteStates() {
-        opened();
-        assertThat(view.summary(NOW).budget()).isNull();
-
-        view.stated(new PrivacyStatement("patient", 40, 3, 1e-5, 1.1, 0.1, 0.52));
-        assertThat(view.summary(NOW).budget().spent()).isEqualTo(0.52);
     }
 
     @Test

@@ -37,8 +37,7 @@ class DryRunTest {
         assertThat(summary)
                 .contains("; manifest.csv does not name a patient for each.")
                 .contains("It also sends the losses", "send-real-scores")
-                .contains(
-                        "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon)");
+                .contains("no formal privacy guarantee");
     }
 
     @Test

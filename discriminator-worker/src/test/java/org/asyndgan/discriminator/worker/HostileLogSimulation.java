@@ -31,7 +31,7 @@ import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
@@ -296,8 +296,7 @@ class HostileLogSimulation {
                     new WatchedAdam(),
                     masks,
                     RealSamples.of(RUN, masks, SECRET),
-                    new WarmUp(1, step -> SECRET.at("distortion", step)),
-                    Optional.empty());
+                    new WarmUp(1, step -> SECRET.at("distortion", step)));
             return new SiteLoop(
                     discriminator,
                     new SiteDenoiser(),

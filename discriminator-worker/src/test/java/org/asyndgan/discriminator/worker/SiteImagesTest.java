@@ -163,19 +163,9 @@ class SiteImagesTest {
         assertThat(sharedClasses()).containsExactly(0, 1, 2);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void sharesNoBodyPixelIfItWithholdsThemOrHasDifferentialPrivacy(boolean isPrivate) throws IOException {
-        String summary = dryRun(
-                isPrivate
-                        ? Map.of(
-                                "asyndgan.site.privacy-epsilon",
-                                8,
-                                "asyndgan.site.privacy-batch",
-                                1,
-                                "asyndgan.site.privacy-ledger",
-                                folder.resolve("ledger").toString())
-                        : Map.of("asyndgan.site.withhold-body", true));
+    @Test
+    void sharesNoBodyPixelIfItWithholdsThem() throws IOException {
+        String summary = dryRun(Map.of("asyndgan.site.withhold-body", true));
 
         assertThat(summary).contains("withholds").doesNotContain("BODY MASK");
         assertThat(sharedClasses()).containsExactly(0, 2);
@@ -184,7 +174,7 @@ class SiteImagesTest {
     private SiteImages read(RunSettings run, long heldBytes) {
         Path state = folder.resolve("state");
         return SiteImages.read(
-                properties(), SiteImages.list(properties(), state), SiteImages.cache(state, "mercy"), run, heldBytes);
+                properties(), SiteImages.list(properties()), SiteImages.cache(state, "mercy"), run, heldBytes);
     }
 
     /** Returns the error of a refused run as the log and /health show it, after checking that it names no file. */
@@ -209,12 +199,7 @@ class SiteImagesTest {
                 false,
                 false,
                 false,
-                CopyCheck.Mode.PAUSE,
-                null,
-                1e-5,
-                null,
-                8,
-                null);
+                CopyCheck.Mode.PAUSE);
     }
 
     private String dryRun(Map<String, Object> more) {

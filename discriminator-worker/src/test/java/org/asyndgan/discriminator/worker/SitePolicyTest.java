@@ -47,7 +47,7 @@ class SitePolicyTest {
 
     @Test
     void namesAllViolationsAndTreatsRunFlagsAsRules() {
-        var policy = new SitePolicy(properties(Approval.AUTOMATIC), false, run -> run.with("image.size", 128));
+        var policy = new SitePolicy(properties(Approval.AUTOMATIC), run -> run.with("image.size", 128));
 
         assertThatThrownBy(() -> policy.check(RUN.with(Map.of("steps", 60_000, "loss", "HINGE"))))
                 .hasMessageContainingAll("steps is 60000", "1..50000", "loss is HINGE", "image.size is 64", "128");
@@ -62,14 +62,6 @@ class SitePolicyTest {
     @Test
     void allowsBodyMasksWithAnyCtWindow() {
         policy().check(RUN.with(Map.of("image.body", true, "image.channels", List.of("CT:1000..1100"))));
-    }
-
-    @Test
-    void allowsThePatchDiscriminatorWithDifferentialPrivacy() {
-        var policy = new SitePolicy(properties(Approval.MANUAL), true, UnaryOperator.identity());
-
-        policy.check(RUN.with("discriminator.kind", "PATCH"));
-        assertThatThrownBy(() -> policy.check(RUN.with("loss", "HINGE"))).hasMessageContaining("ADG-430");
     }
 
     @Test
@@ -116,7 +108,7 @@ class SitePolicyTest {
     }
 
     private static SitePolicy policy(String... allow) {
-        return new SitePolicy(properties(Approval.MANUAL, allow), false, UnaryOperator.identity());
+        return new SitePolicy(properties(Approval.MANUAL, allow), UnaryOperator.identity());
     }
 
     private static PolicyProperties properties(Approval approval, String... allow) {

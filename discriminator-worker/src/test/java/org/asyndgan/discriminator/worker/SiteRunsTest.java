@@ -47,7 +47,7 @@ class SiteRunsTest implements SiteRuns.Site {
     private static final RunSettings MISFIT = OLD.with("name", "misfit");
 
     private final List<String> published = new ArrayList<>();
-    private Map<String, String> terms = Map.of("privacy-epsilon", "3");
+    private Map<String, String> terms = Map.of("withhold-body", "true");
     private BooleanSupplier isDiskFull = () -> false;
     private Runnable duringReview = () -> {};
     private int reviews;
@@ -86,7 +86,7 @@ class SiteRunsTest implements SiteRuns.Site {
         Map<String, String> approved = terms;
         terms = Map.of("copy-check", "pause");
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
-        assertThat(person().review("old").differences()).contains("privacy-epsilon: 3 -> not set");
+        assertThat(person().review("old").differences()).contains("withhold-body: true -> not set");
         assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
 
         terms = approved;

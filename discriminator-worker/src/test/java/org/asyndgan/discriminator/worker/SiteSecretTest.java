@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;

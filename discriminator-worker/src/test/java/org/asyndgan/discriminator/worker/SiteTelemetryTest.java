@@ -6,7 +6,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
@@ -52,7 +51,7 @@ class SiteTelemetryTest {
         assertThat(meters.find("asyndgan.site.discriminator.loss").meters()).hasSize(sends ? 1 : 0);
         assertThat(meters.find("asyndgan.site.compute").meters()).hasSize(sends ? 1 : 0);
         assertThat(events.get(0).text()).isEmpty();
-        assertThat(events.get(0).data()).isEqualTo(new SiteStatus(1, "", false));
+        assertThat(events.get(0).data()).isEqualTo(new SiteStatus(1, false));
     }
 
     @Test
@@ -65,24 +64,9 @@ class SiteTelemetryTest {
 
     private SiteTelemetry telemetry(boolean sends) {
         return new SiteTelemetry(
-                new SiteProperties(
-                        "mercy",
-                        "data",
-                        null,
-                        List.of(),
-                        false,
-                        false,
-                        false,
-                        sends,
-                        CopyCheck.Mode.PAUSE,
-                        null,
-                        1e-5,
-                        null,
-                        8,
-                        null),
+                new SiteProperties("mercy", "data", null, List.of(), false, false, false, sends, CopyCheck.Mode.PAUSE),
                 new Telemetry("site/mercy", events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
-                Optional::empty,
                 next -> {},
                 () -> {},
                 published -> {},

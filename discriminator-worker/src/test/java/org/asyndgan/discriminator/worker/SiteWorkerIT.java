@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -35,7 +34,6 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
-import org.asyndgan.discriminator.algorithm.privacy.LedgerState;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
@@ -221,7 +219,7 @@ class SiteWorkerIT {
         assertThat(manifests(run).get(manifests).participation().reason()).matches("step [1-9]\\d+ of at most 200");
         SiteDataset real = SiteDataset.load(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset());
         byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
-        try (LocalSite undisturbed = LocalSite.of(run, real, secret, Optional.empty())) {
+        try (LocalSite undisturbed = LocalSite.of(run, real, secret)) {
             DenoiserTraining training = undisturbed.trainDenoiser();
             assertThat(SnapshotFolder.latestIn(snapshots, warning -> {})
                             .orElseThrow()
@@ -325,7 +323,7 @@ class SiteWorkerIT {
         assertThat(presences(run)).containsExactly(ParticipationState.JOINED, ParticipationState.JOINED);
         assertThat(person().review(run.name()).summary()).contains("5 files", "ignored");
         byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
-        try (LocalSite undisturbed = LocalSite.of(run, approved, secret, Optional.empty())) {
+        try (LocalSite undisturbed = LocalSite.of(run, approved, secret)) {
             List<SyntheticBatch> batches = read(link.topics(run).synthetic(MERCY));
             for (int i = 0; i < 2; i++) {
                 var expected = (SiteGradient) undisturbed.discriminator().answer(batches.get(i));
@@ -407,14 +405,35 @@ class SiteWorkerIT {
     }
 
     @Test
+    void neverContinuesARunThatWasApprovedWithDifferentialPrivacy() throws IOException {
+        RunSettings run = open(RUN);
+        Files.createDirectories(folder.resolve("state"));
+        for (AuditEvent event : List.of(AuditEvent.SEEN, AuditEvent.AUTO_APPROVED)) {
+            person().log()
+                    .append(AuditEntry.of(event, AuditEntry.WORKER, "")
+                            .about(run.name(), SiteDecisions.sha256(run))
+                            .withDetails(Map.of("asyndgan.site.privacy-epsilon", "8.0"))
+                            .withRunFile(run.toJson()));
+        }
+
+        Started site = start(Map.of());
+        site.until(() -> !presences(run).isEmpty());
+        site.stop();
+
+        assertThat(presences(run)).containsOnly(ParticipationState.FAILED);
+        assertThat(manifests(run).toString()).contains("ADG-426");
+        assertThat(read(link.topics(run).masks(MERCY))).isEmpty();
+    }
+
+    @Test
     void aPurgeIsRefusedWhileTheWorkerRunsAndLaterLeavesOnlyTheRecords() throws IOException {
         Path state = folder.resolve("state");
         DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN),
+                new WorkerArguments(settings(Map.of()), Map.of(), defaults -> RUN),
                 state.resolve("review"),
                 (steps, maxSteps) -> {});
         RunSettings run = open(RUN);
-        Started site = answer(start(privacy()), run, 0, 1);
+        Started site = answer(start(Map.of()), run, 0, 1);
         List<String> lines = new ArrayList<>();
         assertThatThrownBy(() -> SitePurge.run(person().log(), "Ada", lines::add))
                 .hasMessageContaining("ADG-453");
@@ -435,8 +454,7 @@ class SiteWorkerIT {
         assertThat(filesBelow(state))
                 .map(file -> state.relativize(file).getName(0).toString().replace("site-mercy.", ""))
                 .containsExactlyInAnyOrder("audit.jsonl", "audit.reserve", "answers", "secret", "lock");
-        assertThat(LedgerState.read(folder.resolve("ledger")).charges()).isNotEmpty();
-        assertThat(String.join("\n", lines)).contains("audit log", "privacy ledger", "not been told yet");
+        assertThat(String.join("\n", lines)).contains("audit log", "not been told yet");
         assertThat(person().log().entries()).last().extracting(AuditEntry::type).isEqualTo(AuditEvent.PURGED);
     }
 
@@ -697,52 +715,15 @@ class SiteWorkerIT {
         Files.write(manifest, kept);
     }
 
-    /** Noise is planned for 10 + 64 steps; this generator sends more batches than that. */
-    @Test
-    @Tag("long")
-    void anOlderStateIsRepeatedForFreeAnOlderLedgerIsRefusedAndASpentBudgetEndsAllRuns() throws IOException {
-        Path ledger = folder.resolve("ledger/ledger.log");
-        RunSettings abandoned = open(RUN.with(Map.of("name", "abandoned", "image.size", 16)));
-        RunSettings run = open(abandoned.with("name", "private"));
-        answer(start(privacy()), run, 0, 2).stop();
-        byte[] older = Files.readAllBytes(ledger);
-        answer(start(privacy()), run, 2, 4).stop();
-        byte[] newer = Files.readAllBytes(ledger);
-
-        Files.write(ledger, older);
-        assertThat(start(privacy()).exit().join()).isEqualTo(Worker.FAILED);
-        Files.write(ledger, newer);
-        FolderTree.remove(folder.resolve("state/private"));
-        Started site = start(privacy());
-        sendBatches(run, 4, 90);
-        site.until(() -> retirements(run).contains("ADG-425"));
-        site.stop();
-
-        LedgerState ledgerFile = LedgerState.read(ledger.getParent());
-        assertThat(ledgerFile.charges().stream()
-                        .mapToLong(LedgerState.Charge::steps)
-                        .sum())
-                .isEqualTo(answers(run).size())
-                .isBetween(74L, 75L);
-        assertThat(ledgerFile.epsilon(1e-5)).isBetween(2.95, 3.0);
-        assertThat(presences(run)).endsWith(ParticipationState.BUDGET_SPENT);
-        Map<String, Object> named = new HashMap<>(privacy());
-        named.put("asyndgan.run", "abandoned");
-        assertThat(start(named).exit().join()).isEqualTo(Worker.FAILED);
-        assertThat(presences(abandoned))
-                .doesNotContain(ParticipationState.JOINED)
-                .endsWith(ParticipationState.BUDGET_SPENT);
-    }
-
     @Test
     void aDryRunShowsWhatTheSiteThenPublishes() throws Exception {
         String summary = DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN),
+                new WorkerArguments(settings(Map.of()), Map.of(), defaults -> RUN),
                 folder.resolve("leaves"),
                 (steps, maxSteps) -> {});
         Topics topics = link.topics(open(RUN));
         // The event is the last record that a joining site writes.
-        start(privacy()).until(() -> !read(topics.events(MERCY)).isEmpty());
+        start(Map.of()).until(() -> !read(topics.events(MERCY)).isEmpty());
 
         assertThat(answers(RUN)).isEmpty();
         assertThat(read(topics.dead(MERCY))).isEmpty();
@@ -755,14 +736,11 @@ class SiteWorkerIT {
                         Files.readString(folder.resolve("leaves/summary.txt")).strip())
                 .contains("site mercy would publish 8 masks of 8 images of 4 patients."
                         + " Each mask is 64 x 64 pixels with 2 classes")
-                .contains(
-                        "protected by differential privacy: epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.00 spent,"
-                                + " for 4 patients. The masks are not.");
+                .contains("no formal privacy guarantee");
         assertThat(Files.readString(folder.resolve("leaves/later.txt")))
                 .contains("realScore", "copyAlarm")
                 .doesNotContain("stepsPerSecond");
-        assertThat(Files.readString(folder.resolve("leaves/settings.txt")))
-                .contains("asyndgan.site.privacy-epsilon=3.0");
+        assertThat(Files.readString(folder.resolve("leaves/settings.txt"))).contains("asyndgan.site.copy-check=pause");
     }
 
     /** The folder's pictures, read as the labels of a data set, are the masks of the topic, and no file is beside them. */
@@ -886,12 +864,6 @@ class SiteWorkerIT {
         return read(link.topics(run).gradients(MERCY));
     }
 
-    private List<String> retirements(RunSettings run) {
-        return read(link.topics(run).events(MERCY)).stream()
-                .map(event -> event.text().replaceFirst(".*, code ", ""))
-                .toList();
-    }
-
     private <T> List<SpecificRecord> records(Topic<T> topic) {
         return read(topic).stream().map(topic::encode).toList();
     }
@@ -908,13 +880,6 @@ class SiteWorkerIT {
                             all.add(registry.read(topic, record.value()).valid().orElseThrow()));
         }
         return all;
-    }
-
-    private Map<String, Object> privacy() {
-        return Map.of(
-                "asyndgan.site.privacy-epsilon", 3,
-                "asyndgan.site.privacy-batch", 2,
-                "asyndgan.site.privacy-ledger", folder.resolve("ledger").toString());
     }
 
     private Map<String, Object> settings(Map<String, Object> more) {

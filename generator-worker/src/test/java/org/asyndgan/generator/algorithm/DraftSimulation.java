@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -604,8 +603,7 @@ class DraftSimulation {
         }
 
         void present(Participation state) {
-            end.present(
-                    new SiteManifest(id, "s", state, masks, masks, CopyCheckStatus.OFF, Optional.empty(), hasDenoiser));
+            end.present(new SiteManifest(id, "s", state, masks, masks, CopyCheckStatus.OFF, hasDenoiser));
         }
 
         void answer() {

@@ -62,7 +62,6 @@ final class ScriptedSite implements WorkerRole {
                 1,
                 1,
                 CopyCheckStatus.OFF,
-                Optional.empty(),
                 /* hasDenoiser= */ false));
         link.startAt(link.answered());
         calls.add("open " + context.run().name());

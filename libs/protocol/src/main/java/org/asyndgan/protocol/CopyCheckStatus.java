@@ -6,7 +6,7 @@ public enum CopyCheckStatus {
     /** Every answered batch was checked, and none raised an alarm. */
     NO_ALARM,
 
-    /** The check is disabled by the site's setting or by differential privacy, or it skips most images. */
+    /** The check is disabled by the site's setting, or it skips most images. */
     OFF,
 
     /** A batch has raised an alarm. */

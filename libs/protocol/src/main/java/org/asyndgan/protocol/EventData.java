@@ -16,10 +16,9 @@ public sealed interface EventData {
      * Accompanies every event of a site.
      *
      * @param answers batches answered since the worker joined
-     * @param privacy see {@link PrivacyStatement#description}; empty without differential privacy
      * @param isCopyAlarm whether this event reports a copy alarm
      */
-    record SiteStatus(long answers, String privacy, boolean isCopyAlarm) implements EventData {}
+    record SiteStatus(long answers, boolean isCopyAlarm) implements EventData {}
 
     /** The generator has started or restarted. */
     record Started(long parameters, String engine, String javaVersion) implements EventData {}

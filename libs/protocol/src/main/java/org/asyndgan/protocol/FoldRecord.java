@@ -3,7 +3,6 @@ package org.asyndgan.protocol;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -13,7 +12,7 @@ import java.util.TreeMap;
  * @param made version after the record; the step is incremented if anything was folded
  * @param folds the applied gradients, in the order of backpropagation
  * @param drops batches that are closed without a gradient
- * @param members sites whose status, copy check or privacy statement changes
+ * @param members sites whose status, copy check or denoiser changes
  * @param batches the batches generated with the new weights, in order
  * @param positions next offset to read in the gradient topic of each site for which it has changed
  * @param checksum the checksum of the weights after the step; see {@link org.asyndgan.nn.backend.StoredVector#checksum}
@@ -88,22 +87,15 @@ public record FoldRecord(
     public record Drop(BatchId batch, long offset, Rejection why) {}
 
     /**
-     * A site's new status, copy check or privacy statement.
+     * A site's new status, copy check or denoiser.
      *
      * @param images n_j, real images at the site
      * @param copyCheck all statuses that the site has reported in this run, {@linkplain CopyCheckStatus#and combined}
-     * @param privacy the weakest guarantee that the site has declared in this run; empty if it ever joined without one
      * @param masksEnd offset after the last mask in use, in the site's mask topic
      * @param hasDenoiser whether the site answers draft batches
      */
     public record MemberChange(
-            SiteId site,
-            Status status,
-            int images,
-            CopyCheckStatus copyCheck,
-            Optional<PrivacyStatement> privacy,
-            long masksEnd,
-            boolean hasDenoiser) {}
+            SiteId site, Status status, int images, CopyCheckStatus copyCheck, long masksEnd, boolean hasDenoiser) {}
 
     /** Status of a site. */
     public enum Status {

@@ -16,9 +16,6 @@ public record Participation(ParticipationState state, String reason) {
 
     public static final Participation JOINED = new Participation(ParticipationState.JOINED, "");
 
-    public static final Participation BUDGET_SPENT = new Participation(
-            ParticipationState.BUDGET_SPENT, "too little privacy budget is left (" + ErrorCode.BUDGET_SPENT + ")");
-
     public static final Participation COPY_ALARM = new Participation(
             ParticipationState.PAUSED, "the site's copy check has raised an alarm (" + ErrorCode.COPY_ALARM + ")");
 

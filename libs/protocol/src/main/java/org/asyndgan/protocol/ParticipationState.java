@@ -28,9 +28,6 @@ public enum ParticipationState {
     /** The site waits for its staff, who must resume it or restore what they have approved. */
     PAUSED,
 
-    /** The site's privacy budget allows no further answer in this run. */
-    BUDGET_SPENT,
-
     /** The site has abandoned the run after an error that would recur. */
     FAILED,
 
@@ -39,7 +36,7 @@ public enum ParticipationState {
 
     /** Whether the site stays in this state until its worker restarts. */
     public boolean isTerminal() {
-        return this == BUDGET_SPENT || this == FAILED;
+        return this == FAILED;
     }
 
     /** Whether the site may still take part without any change to its decision, settings or files. */

@@ -11,7 +11,6 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * @param shares one entry for each site that the generator was trained with, at least 1; largest first, without names
  * @param sitesWithoutAlarm number of sites whose copy check was on throughout the run and raised no alarm
  * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
- * @param privacy the bound for all of the generator's training, including its initial weights; empty if absent
  * @param initialWeights provenance of the initial weights; empty if they were random
  * @param withdrawals the sites that are left out by their own decision, earliest first
  * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
@@ -23,7 +22,6 @@ public record SampleOrigin(
         List<SiteShare> shares,
         int sitesWithoutAlarm,
         int sitesWithAlarm,
-        Optional<PrivacyStatement> privacy,
         Optional<WeightsOrigin> initialWeights,
         List<Withdrawal> withdrawals,
         int revision,
@@ -44,10 +42,6 @@ public record SampleOrigin(
         if (denoisers < 0 || denoisers > sites) {
             throw new IllegalArgumentException(
                     "Samples come from " + sites + " sites, but from " + denoisers + " denoisers");
-        }
-        if (privacy.isPresent()
-                && initialWeights.filter(origin -> origin.privacy().isEmpty()).isPresent()) {
-            throw new IllegalArgumentException("Samples state a privacy bound, but their initial weights have none");
         }
     }
 

@@ -1,15 +1,12 @@
 package org.asyndgan.protocol;
 
-import java.util.Optional;
-
 /**
  * A site's state in a run and, once it has joined, a summary of its data. A joining site sends it after its masks.
  *
  * @param session a random id, regenerated whenever the site's worker starts
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
  * @param copyCheck the status of the copy check since the site last joined
- * @param privacy the differential privacy of its discriminator, if any
- * @param hasDenoiser whether the site answers draft batches; never with {@code privacy}
+ * @param hasDenoiser whether the site answers draft batches
  */
 public record SiteManifest(
         SiteId site,
@@ -18,7 +15,6 @@ public record SiteManifest(
         int images,
         int masks,
         CopyCheckStatus copyCheck,
-        Optional<PrivacyStatement> privacy,
         boolean hasDenoiser) {
 
     public SiteManifest {
@@ -27,16 +23,11 @@ public record SiteManifest(
             throw new IllegalArgumentException("Site " + site + " claims " + images + " images and " + masks
                     + " masks; it needs at least 1 image, and at least one mask per image");
         }
-        if (privacy.isPresent() && hasDenoiser) {
-            throw new IllegalArgumentException(
-                    "Site " + site + " claims differential privacy, which does not cover its denoiser");
-        }
     }
 
     /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */
     public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
-        return new SiteManifest(
-                site, session, participation, 0, 0, CopyCheckStatus.OFF, Optional.empty(), /* hasDenoiser= */ false);
+        return new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.OFF, /* hasDenoiser= */ false);
     }
 
     /** Whether only {@link #participation} is meaningful; the other values of earlier manifests then still apply. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,13 +19,7 @@ class RunStageTest {
     })
     void onlyTheFirstSitesChooseTheNetworks(RunStage before, boolean hasDenoiser, long draftSteps, RunStage after) {
         var joined = new FoldRecord.MemberChange(
-                new SiteId("mercy"),
-                FoldRecord.Status.JOINED,
-                1,
-                CopyCheckStatus.OFF,
-                Optional.empty(),
-                1,
-                hasDenoiser);
+                new SiteId("mercy"), FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, hasDenoiser);
 
         assertThat(before.afterChanges(List.of(joined), draftSteps)).isEqualTo(after);
     }

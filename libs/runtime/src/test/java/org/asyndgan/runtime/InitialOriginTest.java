@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
@@ -20,8 +18,7 @@ class InitialOriginTest {
 
     private static final RunSettings RUN =
             RunSettings.DEFAULT.with(Map.of("generator.width", 4, "generator.blocks", 1));
-    private static final WeightsOrigin ORIGIN =
-            WeightsOrigin.ofRun(3, 400, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
+    private static final WeightsOrigin ORIGIN = WeightsOrigin.ofRun(3, 400);
 
     @TempDir
     private Path folder;

@@ -86,7 +86,6 @@ class SampleFileTest {
                         0,
                         0,
                         Optional.empty(),
-                        Optional.empty(),
                         List.of(),
                         0,
                         MaskComparison.NONE,

@@ -339,7 +339,6 @@ class SegmenterTaskTest implements SampleInbox {
                         0,
                         0,
                         Optional.empty(),
-                        Optional.empty(),
                         List.of(),
                         revision,
                         MaskComparison.NONE,

@@ -20,7 +20,6 @@ import org.asyndgan.cli.attack.MaskMembership.Candidate;
 import org.asyndgan.cli.attack.Reconstruction;
 import org.asyndgan.cli.attack.ReconstructionAttacks;
 import org.asyndgan.cli.plan.LocalData;
-import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.algorithm.LocalSite;
@@ -145,7 +144,6 @@ public final class AuditCommand implements Runnable {
 
     private SiteAudit attack(
             RunFolder folder, SiteDataset images, byte[] secret, Function<RunSettings, SiteDataset> loader) {
-        LocalSettings local = folder.local();
         RunSettings run = folder.run();
 
         var ofGenerator = new GeneratorSnapshot(snapshot(folder.stateOf("generator")));
@@ -162,12 +160,7 @@ public final class AuditCommand implements Runnable {
                             .read(Object.class)
                             .tensor(Snapshot.WEIGHTS));
             var site = new AuditedSite(
-                    run,
-                    images,
-                    images.testSamples(),
-                    local.hasDifferentialPrivacy(),
-                    SharedMasks.of(run, images, secret),
-                    discriminator);
+                    run, images, images.testSamples(), SharedMasks.of(run, images, secret), discriminator);
             PrintWriter progress = spec.commandLine().getErr();
             Consumer<String> starting =
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack);

@@ -79,9 +79,7 @@ final class CommandHelp {
 
     private enum Group {
         OWN("Options", ""),
-        PRIVACY(
-                "Privacy and approval",
-                "privacy-.*|withhold-.*|send-real-scores|copy-check|approval|allow|min-patients"),
+        PRIVACY("Privacy and approval", "withhold-.*|send-real-scores|copy-check|approval|allow|min-patients"),
         RUN("Run settings", "run-file|preset"),
         DRAFT("Draft (the sites' denoisers and the centre's draft network)", "draft-.*"),
         CONNECTION("Connection", "kit|federation|(admin-)?brokers|registry"),

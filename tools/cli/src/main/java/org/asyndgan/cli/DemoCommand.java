@@ -55,6 +55,6 @@ public final class DemoCommand implements Callable<Integer> {
         var planner = new RunPlanner(Preset.QUICK, overrides);
         var local = new LocalSettings(samples.toString(), List.of(), Scoring.SYNTHETIC_ONLY, Map.of());
         LocalData data = LocalData.of(local, folder, planner.requested().image().plane());
-        return planner.plan(data.summary().profile(), /* isPrivate= */ false);
+        return planner.plan(data.summary().profile());
     }
 }

@@ -64,7 +64,7 @@ public final class InspectCommand implements Callable<Integer> {
     @Option(
             names = "--withhold-statistics",
             description =
-                    "Leaves the class intensities out of the profile, but not the range of a channel such as PET. Use it with differential privacy.")
+                    "Leaves the class intensities out of the profile, but not the range of a channel such as PET.")
     private boolean withholdsStatistics;
 
     @Mixin
@@ -136,11 +136,8 @@ public final class InspectCommand implements Callable<Integer> {
 
     private void writeProfile(DatasetSummary summary, PrintWriter out) {
         ProfileFile.write(profile, summary.sites().get(0).profile(), withholdsStatistics);
-        out.println(
-                "Profile, to read and then send to the centre: " + profile
-                        + (withholdsStatistics
-                                ? ""
-                                : ". It has mean intensities, which differential privacy does not cover; --withhold-statistics omits them."));
+        out.println("Profile, to read and then send to the centre: " + profile
+                + (withholdsStatistics ? "" : ". It has mean intensities; --withhold-statistics omits them."));
         Path earlier = profile.resolveSibling(sheet);
         if (Files.exists(earlier)) {
             out.println("Do not send " + earlier + ", which lies beside it and shows real images.");

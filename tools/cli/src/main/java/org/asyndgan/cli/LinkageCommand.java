@@ -71,7 +71,7 @@ final class LinkageCommand implements Runnable {
         DatasetFolder folder = DatasetFolder.open(data);
         RunPlanner planner = flags.planner();
         var summary = DatasetSummary.of(folder, planner.requested().image().plane());
-        RunSettings run = planner.plan(summary.profile(), /* isPrivate= */ false);
+        RunSettings run = planner.plan(summary.profile());
         List<Candidate> cases = new ArrayList<>();
         for (SiteFolder site : folder.sites()) {
             cases.addAll(Candidate.allOf(

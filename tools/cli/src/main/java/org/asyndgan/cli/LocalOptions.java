@@ -47,12 +47,6 @@ final class LocalOptions {
     boolean noBaselines;
 
     @Option(
-            names = "--privacy-epsilon",
-            paramLabel = "E",
-            description = "Trains every discriminator under differential privacy with this budget.")
-    private Double privacyEpsilon;
-
-    @Option(
             names = "--threads",
             paramLabel = "N",
             description = "Compute threads per network; affects rounding (a quarter to half of the cores).")
@@ -104,6 +98,8 @@ final class LocalOptions {
             RunFolder folder =
                     resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
             if (resume) {
+                // The run may have been started with a setting that no longer exists.
+                Settings.requireKnown(folder.local().properties());
                 folder.requireUnchanged(folder.run().with(preset.isPresent() ? planner.fixed() : overrides), local);
             }
             if (Files.exists(folder.report())) {
@@ -135,7 +131,7 @@ final class LocalOptions {
                 screen.show(data.inspection(), warnings.accepted());
             }
             DataProfile profile = data.summary().profile();
-            RunSettings run = planner.plan(profile, local.hasDifferentialPrivacy());
+            RunSettings run = planner.plan(profile);
             data.warnings(run, local).forEach(screen::note);
             if (profile.lacksChannels()
                     || planner.overrides().keySet().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
@@ -178,9 +174,6 @@ final class LocalOptions {
     }
 
     private LocalSettings local(Path data, Scoring scoring) {
-        if (privacyEpsilon != null) {
-            properties.put(LocalSettings.EPSILON, privacyEpsilon.toString());
-        }
         Settings.requireKnown(properties);
         if (properties.containsKey(ComputeThreads.PROPERTY)) {
             throw new IllegalArgumentException(

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
 import org.asyndgan.generator.algorithm.dataset.MaskProgress;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;

@@ -16,7 +16,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -76,7 +76,7 @@ final class MemorisationCommand implements Runnable {
         var summary = DatasetSummary.of(
                 new DatasetFolder(data, List.of(site)),
                 planner.requested().image().plane());
-        RunSettings run = planner.plan(summary.profile(), /* isPrivate= */ false);
+        RunSettings run = planner.plan(summary.profile());
         List<DenoiserPlan> plans =
                 groups.stream().map(group -> plan(run, group)).toList();
         List<DenoiserAttacks> attacks = new ArrayList<>();

@@ -98,7 +98,7 @@ public final class PlanCommand implements Callable<Integer> {
     static RunSettings plan(DataProfile data, List<Warning> warnings, RunFlags flags, PrintWriter out) {
         ProfileTable.lines(data).forEach(out::println);
         warnings.forEach(out::println);
-        RunSettings run = flags.planner().plan(data, /* isPrivate= */ false);
+        RunSettings run = flags.planner().plan(data);
         List<Warning> lost = new ArrayList<>(ProfileChecks.lostClasses(data, run.dataset()));
         lost.addAll(RunPlanner.rareClasses(run, data));
         lost.forEach(out::println);

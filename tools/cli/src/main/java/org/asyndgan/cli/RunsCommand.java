@@ -222,7 +222,7 @@ public final class RunsCommand implements Runnable {
             footer = "  ./asyndgan runs purge --by 'A. Meier'",
             description = {
                 "Deletes the site's cached images, example masks and trained networks of all runs from its state folder.",
-                "Keeps the audit log and the privacy ledger. The site's worker must be stopped."
+                "Keeps the audit log. The site's worker must be stopped."
             })
     void purge() {
         SitePurge.run(decisions().log(), by(), this::print);

@@ -26,18 +26,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan site --kit kits/mercy --data /data/mercy --run-file run.json --dry-run review",
             "  ./asyndgan site --kit kits/mercy --data /data/mercy"
         })
-@MainOptions({
-    "--kit",
-    "--data",
-    "--dry-run",
-    "--run-file",
-    "--label-map",
-    "--accept",
-    "--allow",
-    "--withhold-body",
-    "--privacy-epsilon",
-    "--privacy-ledger"
-})
+@MainOptions({"--kit", "--data", "--dry-run", "--run-file", "--label-map", "--accept", "--allow", "--withhold-body"})
 public final class SiteCommand implements Callable<Integer> {
 
     @Spec

@@ -20,16 +20,7 @@ import picocli.CommandLine.Option;
                     + " background. A fifth of the patients is held out for testing, unless the data defines a split."
         },
         footer = "  ./asyndgan train --data /data/nuclei --run first")
-@MainOptions({
-    "--data",
-    "--run",
-    "--preset",
-    "--resume",
-    "--label-map",
-    "--accept",
-    "--compare-sites",
-    "--privacy-epsilon"
-})
+@MainOptions({"--data", "--run", "--preset", "--resume", "--label-map", "--accept", "--compare-sites"})
 public final class TrainCommand implements Callable<Integer> {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")

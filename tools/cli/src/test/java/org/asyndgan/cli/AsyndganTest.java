@@ -59,7 +59,9 @@ class AsyndganTest {
     void helpAllHasTheOtherOptionsButNotThoseOfOtherRoles() {
         assertThat(output("train", "--help")).contains("--preset").doesNotContain("--generator-width");
         assertThat(output("train", "--help-all")).contains("--preset", "--generator-width");
-        assertThat(output("site", "--help-all")).contains("--privacy-delta").doesNotContain("--segmentation-steps");
+        assertThat(output("site", "--help-all"))
+                .contains("--withhold-slice-order")
+                .doesNotContain("--segmentation-steps");
     }
 
     @Test

@@ -101,7 +101,6 @@ class DatasetCommandIT {
                                 0,
                                 0,
                                 Optional.empty(),
-                                Optional.empty(),
                                 List.of(),
                                 0,
                                 MaskComparison.NONE,

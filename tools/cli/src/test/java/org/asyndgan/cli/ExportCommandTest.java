@@ -11,7 +11,6 @@ import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.SiteState;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import org.asyndgan.discriminator.algorithm.gradient.InputHashChain;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
@@ -95,7 +94,7 @@ class ExportCommandTest {
     private float[] saveSite() {
         try (Network network = RUN.discriminatorNetwork().open(5)) {
             float[] weights = network.parameters().values();
-            var trained = new SiteDiscriminator.State(7, 7, GeneratorVersion.INITIAL, InputHashChain.NONE);
+            var trained = new SiteDiscriminator.State(7, 7, GeneratorVersion.INITIAL);
             var state = new SiteState(8, 8, 0, 0, trained, CopyCheck.State.INITIAL);
             new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), output::append)
                     .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));

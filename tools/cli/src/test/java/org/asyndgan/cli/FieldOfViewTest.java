@@ -285,7 +285,7 @@ class FieldOfViewTest {
         given.putAll(more);
         var profile =
                 DatasetSummary.of(DatasetFolder.open(folder.resolve("data"))).profile();
-        return DataSettings.apply(RunSettings.DEFAULT.with(given), given.keySet(), profile, false);
+        return DataSettings.apply(RunSettings.DEFAULT.with(given), given.keySet(), profile);
     }
 
     /** Writes the generator's file and the data set, and returns the folder of the latter. */
@@ -295,8 +295,8 @@ class FieldOfViewTest {
                 .map(policy)
                 .toList();
         try (Network network = CentralGenerator.network(run);
-                LocalSite first = LocalSite.of(run, masks.get(0), new byte[16], Optional.empty());
-                LocalSite second = LocalSite.of(run, masks.get(1), new byte[16], Optional.empty());
+                LocalSite first = LocalSite.of(run, masks.get(0), new byte[16]);
+                LocalSite second = LocalSite.of(run, masks.get(1), new byte[16]);
                 SampleFile samples = new SampleFile(folder, run)) {
             var loops = new InProcessRun(
                     CentralGenerator.of(run, network), List.of(first, second), Map.of(), GeneratorObserver.NONE);

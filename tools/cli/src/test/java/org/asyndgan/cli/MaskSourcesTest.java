@@ -154,7 +154,7 @@ class MaskSourcesTest {
     private DatasetPlan plan() {
         DatasetFolder folder = DatasetFolder.open(data).with(LabelMapping.parse(rules));
         run = DataSettings.apply(
-                        RunSettings.DEFAULT, Set.of(), DatasetSummary.of(folder).profile(), false)
+                        RunSettings.DEFAULT, Set.of(), DatasetSummary.of(folder).profile())
                 .with("generator.samples", cases * SIZE.get(2));
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
         for (SiteFolder site : folder.sites()) {

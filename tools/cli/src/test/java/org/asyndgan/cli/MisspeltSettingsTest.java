@@ -34,8 +34,8 @@ class MisspeltSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "ASYNDGAN_COPY_CHECK, report, ASYNDGAN_SITE_COPY_CHECK",
-        "ASYNDGAN_PRIVACY_EPSILON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON",
-        "ASYNDGAN_SITE_PRIVACY_EPSILLON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON"
+        "ASYNDGAN_WITHHOLD_BODY, true, ASYNDGAN_SITE_WITHHOLD_BODY",
+        "ASYNDGAN_SITE_WITHOLD_BODY, true, ASYNDGAN_SITE_WITHHOLD_BODY"
     })
     @Tag("long")
     void inTheEnvironment(String name, String value, String nearest) throws Exception {
@@ -60,10 +60,10 @@ class MisspeltSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "asyndgan.sites.copy-check=off, ADG-504, asyndgan.site.copy-check",
-        "asyndgan.site.privacyEpsilon=8, ADG-504, asyndgan.site.privacy-epsilon",
+        "asyndgan.site.withholdBody=true, ADG-504, asyndgan.site.withhold-body",
         "site.copy-check=off, ADG-504, asyndgan.site.copy-check",
         "asyndgan.site.copy-check.x=off, ADG-504, asyndgan.site.copy-check",
-        "asyndgan.site.privacy-epsilon=, ADG-461, asyndgan.site.privacy-epsilon"
+        "asyndgan.site.withhold-body=, ADG-461, asyndgan.site.withhold-body"
     })
     void inAFlag(String setting, String code, String named) {
         String set = "--set=" + setting;
@@ -80,12 +80,12 @@ class MisspeltSettingsTest {
             delimiter = '|',
             textBlock =
                     """
-            a.yml        | asyndgan:;  privacy:;    epsilon: 8;    ledger: l       | ADG-504 | asyndgan.site.privacy-epsilon
+            a.yml        | asyndgan:;  withhold:;    body: true                    | ADG-504 | asyndgan.site.withhold-body
             a.yml        | asyndgan:;  threads: 1;site:;  copy-check: pause      | ADG-504 | asyndgan.site.copy-check
             a.yml        | asyngan:;  site:;    copy-check: pause                | ADG-504 | asyndgan.site.copy-check
-            a.yml        | asyndgan:;  site:;    privacy-epsilon:                  | ADG-461 | asyndgan.site.privacy-epsilon
-            a.yml        | asyndgan.site.privacy-epsilon: ~                        | ADG-461 | asyndgan.site.privacy-epsilon
-            a.yml        | asyndgan.site.privacy-epsilon: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.privacy-epsilon
+            a.yml        | asyndgan:;  site:;    withhold-body:                  | ADG-461 | asyndgan.site.withhold-body
+            a.yml        | asyndgan.site.withhold-body: ~                        | ADG-461 | asyndgan.site.withhold-body
+            a.yml        | asyndgan.site.withhold-body: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.withhold-body
             a.yml        | asyndgan.site.copy-check: [pause, report]               | ADG-502 | asyndgan.site.copy-check
             a.yml        | asyndgan.site.copy-check: reprot                       | ADG-502 | asyndgan.site.copy-check
             a.yml        | asyndgan.site.withhold-body: ture                       | ADG-502 | asyndgan.site.withhold-body
@@ -94,7 +94,7 @@ class MisspeltSettingsTest {
             a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4
             a.yml        | ;                                                       | ADG-462 | no setting
             a.properties | asyndgan.threads=1;asyndgan.threads=2                   | ADG-462 | asyndgan.threads twice
-            a.properties | site.privacy-epsilon=8                                  | ADG-504 | asyndgan.site.privacy-epsilon
+            a.properties | site.withhold-body=true                                  | ADG-504 | asyndgan.site.withhold-body
             a.conf       | asyndgan.site.copy-check: pause                       | ADG-462 | .yml
             """)
     void inAFile(String name, String lines, String code, String named) throws IOException {

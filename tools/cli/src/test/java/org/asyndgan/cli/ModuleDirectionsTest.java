@@ -50,7 +50,7 @@ class ModuleDirectionsTest {
     static final ArchRule segmentation = algorithmOf("segmentation");
 
     @ArchTest
-    static final ArchRule privacy = knowsOnly("discriminator.algorithm.privacy", "org.asyndgan.protocol")
+    static final ArchRule secret = knowsOnly("discriminator.algorithm.secret", "org.asyndgan.protocol")
             .because("an auditor must be able to read it by itself");
 
     @ArchTest

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -371,7 +370,7 @@ class PartialLabelsTest {
         folder = DatasetFolder.open(data)
                 .with(LabelMapping.parse(rules.isEmpty() ? List.of() : List.of(rules.split(",", -1))));
         DatasetSummary summary = DatasetSummary.of(folder);
-        run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), summary.profile(), false)
+        run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), summary.profile())
                 .with(Map.of(
                         "discriminator.width", 4, "discriminator.augmented", true, "generator.samples", 4 * DEPTH));
         return Inspection.of(folder, summary).seriousWarnings();
@@ -379,7 +378,7 @@ class PartialLabelsTest {
 
     private LocalSite site(int index) {
         SiteDataset images = SiteDataset.load(folder.sites().get(index), run.classTable(), run.dataset());
-        LocalSite site = LocalSite.of(run, images, new byte[32], Optional.empty());
+        LocalSite site = LocalSite.of(run, images, new byte[32]);
         opened.add(site);
         return site;
     }

@@ -62,8 +62,6 @@ class RunFlagsTest {
                 .containsEntry("steps", 226_000L)
                 .containsEntry("mode", "SYNC")
                 .containsEntry("loss", "CROSS_ENTROPY");
-        assertThat(parse("--preset=private").given())
-                .isEqualTo(Map.of("discriminator.kind", "PATCH", "discriminator.width", 8, "discriminator.layers", 1));
     }
 
     @Test

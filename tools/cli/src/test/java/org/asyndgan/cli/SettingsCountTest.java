@@ -36,10 +36,10 @@ class SettingsCountTest {
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave29AndTheirProcesses10() {
+    void partiesHave24AndTheirProcesses10() {
         Set<String> names = properties().map(RecordComponent::getName).collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 10);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(24 + 10);
     }
 
     static Stream<RecordComponent> properties() {

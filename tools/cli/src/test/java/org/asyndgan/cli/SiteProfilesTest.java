@@ -193,7 +193,7 @@ class SiteProfilesTest {
 
         var sites = DatasetFolder.open(data()).with(LabelMapping.parse(List.of("b:3=unlabelled")));
         RunSettings run = DataSettings.apply(
-                RunSettings.DEFAULT, Set.of(), DatasetSummary.of(sites).profile(), false);
+                RunSettings.DEFAULT, Set.of(), DatasetSummary.of(sites).profile());
 
         assertThat(run.image().mixedBackground()).isEqualTo(patients < 5);
     }
@@ -489,7 +489,7 @@ class SiteProfilesTest {
                 try {
                     DataProfile data = ProfileFile.read(files);
                     output = ProfileTable.lines(data) + " " + ProfileChecks.withoutFiles(data);
-                    RunSettings run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), data, false);
+                    RunSettings run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), data);
                     output += ProfileChecks.lostClasses(data, run.dataset());
                     assertThat(run.image().size()).isBetween(16, 512);
                 } catch (CodedException e) {
@@ -509,7 +509,7 @@ class SiteProfilesTest {
 
     private RunSettings settings() {
         return new RunPlanner(Preset.DEFAULT, Map.of())
-                .plan(DatasetSummary.of(DatasetFolder.open(data())).profile(), false);
+                .plan(DatasetSummary.of(DatasetFolder.open(data())).profile());
     }
 
     private LabelMap firstMask(RunSettings run) {

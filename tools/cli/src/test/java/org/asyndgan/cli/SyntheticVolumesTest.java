@@ -114,8 +114,7 @@ class SyntheticVolumesTest {
         run = DataSettings.apply(
                 RunSettings.DEFAULT.with(given),
                 given.keySet(),
-                DatasetSummary.of(data).profile(),
-                false);
+                DatasetSummary.of(data).profile());
         sites = data.sites().stream()
                 .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]))
                 .toList();
@@ -134,8 +133,8 @@ class SyntheticVolumesTest {
 
     private static List<SyntheticSample> train(SharedMasks mercy, SharedMasks north, Path file) {
         try (Network network = CentralGenerator.network(run);
-                LocalSite first = LocalSite.of(run, mercy, new byte[16], Optional.empty());
-                LocalSite second = LocalSite.of(run, north, new byte[16], Optional.empty())) {
+                LocalSite first = LocalSite.of(run, mercy, new byte[16]);
+                LocalSite second = LocalSite.of(run, north, new byte[16])) {
             CentralGenerator centre = CentralGenerator.of(run, network);
             var loops = new InProcessRun(centre, List.of(first, second), Map.of(), GeneratorObserver.NONE);
             loops.runTo(1);

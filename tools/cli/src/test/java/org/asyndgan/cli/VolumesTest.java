@@ -105,7 +105,7 @@ class VolumesTest {
         DatasetFolder found = DatasetFolder.open(data);
         assertThat(run)
                 .isEqualTo(new RunPlanner(Preset.DEFAULT, Map.of())
-                        .plan(DatasetSummary.of(found).profile(), false));
+                        .plan(DatasetSummary.of(found).profile()));
         assertThat(run.image().channels()).containsExactly("CT:-160..240");
         assertThat(run.image().classNames()).containsExactly("background", "liver");
         assertThat(run.image().spacing()).isEqualTo(1);
@@ -154,7 +154,7 @@ class VolumesTest {
         DatasetSummary summary = DatasetSummary.of(found, Plane.CORONAL);
         RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.CORONAL);
 
-        assertThatThrownBy(() -> DataSettings.apply(requested, Set.of("image.plane"), summary.profile(), false))
+        assertThatThrownBy(() -> DataSettings.apply(requested, Set.of("image.plane"), summary.profile()))
                 .hasMessageContainingAll("axial", "omit --image-plane");
     }
 
@@ -172,7 +172,7 @@ class VolumesTest {
         LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
 
         RunSettings run = DataSettings.apply(
-                requested, Set.of("image.plane", "image.size"), found.summary().profile(), false);
+                requested, Set.of("image.plane", "image.size"), found.summary().profile());
 
         // A sagittal slice is 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
         assertThat(run.image().spacing()).isEqualTo(1.25);

@@ -20,7 +20,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -630,13 +629,6 @@ class LeastPrivilegeIT {
 
     private static SiteManifest manifest(SiteId site) {
         return new SiteManifest(
-                site,
-                "session",
-                Participation.JOINED,
-                2,
-                2,
-                CopyCheckStatus.OFF,
-                Optional.empty(),
-                /* hasDenoiser= */ false);
+                site, "session", Participation.JOINED, 2, 2, CopyCheckStatus.OFF, /* hasDenoiser= */ false);
     }
 }

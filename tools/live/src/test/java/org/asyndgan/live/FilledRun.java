@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -49,14 +48,13 @@ final class FilledRun {
 
     void begin(long steps) {
         event("generator", 0, "started, steps " + steps, new Started(1000, "nd4j", "17"));
-        sites.forEach(site -> event("site/" + site, 0, "started", new SiteStatus(0, "", false)));
+        sites.forEach(site -> event("site/" + site, 0, "started", new SiteStatus(0, false)));
         List<FoldRecord.MemberChange> joined = sites.stream()
                 .map(site -> new FoldRecord.MemberChange(
                         new SiteId(site),
                         FoldRecord.Status.JOINED,
                         40,
                         CopyCheckStatus.OFF,
-                        Optional.empty(),
                         40,
                         /* hasDenoiser= */ false))
                 .toList();
@@ -107,7 +105,6 @@ final class FilledRun {
                         FoldRecord.Status.LEFT,
                         40,
                         CopyCheckStatus.OFF,
-                        Optional.empty(),
                         40,
                         /* hasDenoiser= */ false)),
                 step);

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.kafka.link.GeneratorLink;
@@ -112,7 +111,6 @@ class LiveWorkerIT {
                                     FoldRecord.Status.JOINED,
                                     40,
                                     CopyCheckStatus.OFF,
-                                    Optional.empty(),
                                     40,
                                     /* hasDenoiser= */ false))),
                     List.of());

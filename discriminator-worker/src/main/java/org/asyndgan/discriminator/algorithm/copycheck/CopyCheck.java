@@ -31,8 +31,7 @@ import org.asyndgan.protocol.SyntheticBatch;
  * <p>For a draft batch, the denoiser's answers are compared with the whole real images at the draft's size. Only single
  * copies count there, because an honest centre sends the same mask once per noise level.
  *
- * <p>An alarm depends on the real images without noise, so a site with differential privacy must not act on it. See
- * docs/privacy.md for the check's limits and its measured error rates.
+ * <p>See docs/privacy.md for the check's limits and its measured error rates.
  *
  * <p>Deterministic. Not thread-safe.
  */

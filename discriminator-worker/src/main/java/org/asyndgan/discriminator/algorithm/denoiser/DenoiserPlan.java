@@ -2,7 +2,7 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.Optional;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.Denoiser;

@@ -12,7 +12,6 @@ public enum DenoiserVerdict {
             "its held-out images resemble its training images, so that it could not detect memorisation."
                     + " Give each person one id in the patient column of manifest.csv, and crop away any text or border that the images share"),
     DECLINED("the site declines it"),
-    DIFFERENTIAL_PRIVACY("differential privacy would not cover it"),
     NO_DRAFT("the run has no draft");
 
     private final String reason;

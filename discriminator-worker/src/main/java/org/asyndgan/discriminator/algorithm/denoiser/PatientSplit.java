@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**

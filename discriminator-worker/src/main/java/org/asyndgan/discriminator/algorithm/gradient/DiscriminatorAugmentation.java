@@ -44,7 +44,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     }
 
     /**
-     * Returns the settings by which a site without differential privacy trains its D. The default discriminator is
+     * Returns the settings by which a site trains its D. The default discriminator is
      * augmented if any image is small at the run's scale or at its own, whatever the centre has asked for.
      */
     public static RunSettings enforced(RunSettings run, SharedMasks masks) {

@@ -1,9 +1,6 @@
 package org.asyndgan.discriminator.algorithm.gradient;
 
-import java.util.ArrayList;
 import java.util.List;
-import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
@@ -30,22 +27,6 @@ record HostBatch(Network network, DiscriminatorLoss loss, DiscriminatorInput inp
         Loss.Result result = loss.ofDiscriminator(logits, input.masks(), isReal);
         network.accumulateGradients(result.gradient().times(0.5));
         return new HalfLoss(result.value(), loss.realness(logits, input.masks()));
-    }
-
-    @Override
-    public List<HalfLoss> perSampleGradients(SampleGradientConsumer use) {
-        NamedTensors logits = network.forward(input.tensors());
-        List<NamedTensors> gradients = new ArrayList<>();
-        List<HalfLoss> losses = new ArrayList<>();
-        for (int row = 0; row < logits.batch(); row++) {
-            NamedTensors own = logits.rows(row, row + 1);
-            FloatTensor mask = input.masks().rows(row, row + 1);
-            Loss.Result result = loss.ofDiscriminator(own, mask, true);
-            gradients.add(result.gradient());
-            losses.add(new HalfLoss(result.value(), loss.realness(own, mask)));
-        }
-        network.perSampleGradients(NamedTensors.concatRows(gradients), use);
-        return losses;
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.asyndgan.base.Prefetcher;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 
@@ -43,7 +43,7 @@ public interface RealSamples {
     }
 
     /** Returns a random patch of a mask's real sample, in a random orientation that the run allows, augmented if enabled. */
-    static AugmentedSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
+    private static AugmentedSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
         TrainingSample sample =
                 masks.sample(masks.randomUse(mask, run.image().symmetry().sample(random), random));
         return AugmentedSample.of(run, sample, random);

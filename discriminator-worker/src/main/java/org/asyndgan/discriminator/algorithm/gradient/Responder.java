@@ -19,16 +19,6 @@ public interface Responder {
     /** Precomputes part of the answer to an accepted batch. It leaves no trace unless the batch is answered next. */
     default void prepare(SyntheticBatch batch) {}
 
-    /**
-     * Charges the answer to a batch to the privacy budget, if there is one.
-     *
-     * @param wasAnswered true if the batch was answered before a restart, and so must already be charged
-     * @return false if the budget does not allow the answer
-     */
-    default boolean pay(SyntheticBatch batch, boolean wasAnswered) {
-        return true;
-    }
-
     /** Returns a gradient, or a refusal if the batch is invalid. Throws ADG-402 once the run's limit is reached. */
     SiteAnswer answer(SyntheticBatch batch);
 

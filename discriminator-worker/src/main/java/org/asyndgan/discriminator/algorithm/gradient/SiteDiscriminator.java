@@ -12,7 +12,6 @@ import org.asyndgan.nn.loss.HalfLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
 import org.asyndgan.protocol.SiteGradient;
@@ -34,8 +33,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * </ol>
  *
  * This is the order of the reference code (docs/how-it-works.md). ℓ is the run's {@link DiscriminatorLoss}, a mean over
- * images and positions. Under differential privacy the real half of L_D is clipped and noisy ({@link DpSgdStep});
- * nothing else reads a real image.
+ * images and positions.
  *
  * <p>A channel that the site lacks is blank in real and synthetic images alike, and its gradient is zero (Chang et al.,
  * Nature Communications 2023).
@@ -60,7 +58,6 @@ public final class SiteDiscriminator implements Responder {
     private final RealSamples realSamples;
     private final WarmUp warmUp;
     private final DiscriminatorLoss loss;
-    private final Optional<DpSgdStep> privacy;
 
     /** The real half of the next step, if its gradient has been precomputed. */
     private Optional<HalfLoss> ahead = Optional.empty();
@@ -79,7 +76,6 @@ public final class SiteDiscriminator implements Responder {
      * Creates a discriminator from its parts; see {@code LocalSite}.
      *
      * @param network the network with its initial weights; its input is a {@link DiscriminatorInput}
-     * @param account enables differential privacy, in which case {@code realSamples} and {@code warmUp} are ignored
      */
     public SiteDiscriminator(
             RunSettings run,
@@ -87,23 +83,20 @@ public final class SiteDiscriminator implements Responder {
             Optimizer optimizer,
             SharedMasks masks,
             RealSamples realSamples,
-            WarmUp warmUp,
-            Optional<PrivacyAccount> account) {
+            WarmUp warmUp) {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer;
         this.masks = masks;
         this.realSamples = realSamples;
-        this.warmUp = account.isPresent() ? WarmUp.NONE : warmUp;
+        this.warmUp = warmUp;
         this.loss = run.discriminatorNetwork().loss(run.loss(), masks.pixels());
-        this.privacy = account.map(own -> new DpSgdStep(run, network, loss, masks, own));
     }
 
     /**
      * Trains on a batch and returns its gradient, [B, C, H, W]. An invalid batch is refused and leaves D unchanged.
      *
      * @throws CodedException ADG-401 if the training has diverged, ADG-402 after {@link #maxAnswers} answers
-     * @throws IllegalStateException if the privacy budget is spent
      */
     @Override
     public SiteAnswer answer(SyntheticBatch batch) {
@@ -169,42 +162,37 @@ public final class SiteDiscriminator implements Responder {
 
     /**
      * Skips answers that cannot be replayed. D warms up again, so that its restored weights are not queried twice, and
-     * continues after the steps of those answers, so that no secret choice of real samples repeats. DP-SGD needs
-     * neither, because it samples new noise for every different step.
+     * continues after the steps of those answers, so that no secret choice of real samples repeats.
      */
     public void skipTo(long sentAnswers, long sentSteps) {
         answers = Math.max(answers, sentAnswers);
-        if (privacy.isPresent()) {
-            privacy.get().continueAfter(answers);
-        } else {
-            steps = Math.max(warmUp.steps(), Math.max(steps, sentSteps));
-            optimizer.restore(snapshot().adam(steps));
-            warmUp();
-        }
+        steps = Math.max(warmUp.steps(), Math.max(steps, sentSteps));
+        optimizer.restore(snapshot().adam(steps));
+        warmUp();
     }
 
-    /** Precomputes the real half of the next step while idle. Skipped under DP-SGD, which must charge a step first. */
+    /** Precomputes the real half of the next step while idle. */
     @Override
     public void learnAhead() {
-        if (privacy.isEmpty() && ahead.isEmpty() && steps > 0) {
+        if (ahead.isEmpty() && steps > 0) {
             ahead = Optional.of(learnReal());
         }
     }
 
     /**
      * Precomputes the gradient of D's weights for a batch that it {@link #accepts}. Nothing that a snapshot holds changes,
-     * so the batch leaves no trace unless it is answered next. Skipped before the warm-up and under DP-SGD.
+     * so the batch leaves no trace unless it is answered next. Skipped before the warm-up.
      */
     @Override
     public void prepare(SyntheticBatch batch) {
-        if (privacy.isEmpty() && steps > 0) {
+        if (steps > 0) {
             prepared = Optional.of(accumulate(batch));
         }
     }
 
     private PendingStep accumulate(SyntheticBatch batch) {
         DiscriminatorBatch fake = batchOf(AugmentedSample.synthetic(run, masks.samplesOf(batch), steps));
-        HalfLoss onReal = privacy.isPresent() ? privacy.get().learn(batch) : ahead.orElseGet(this::learnReal);
+        HalfLoss onReal = ahead.orElseGet(this::learnReal);
         ahead = Optional.empty();
         return new PendingStep(batch, fake, onReal, fake.learn(/* isReal= */ false));
     }
@@ -256,16 +244,6 @@ public final class SiteDiscriminator implements Responder {
         }
     }
 
-    @Override
-    public boolean pay(SyntheticBatch batch, boolean wasAnswered) {
-        return privacy.isEmpty() || faultOf(batch).isPresent() || privacy.get().pay(batch, wasAnswered);
-    }
-
-    /** Returns the site's privacy guarantee and spent budget; empty if it does not use differential privacy. */
-    public Optional<PrivacyStatement> privacy() {
-        return privacy.map(DpSgdStep::statement);
-    }
-
     public SharedMasks masks() {
         return masks;
     }
@@ -280,19 +258,16 @@ public final class SiteDiscriminator implements Responder {
     }
 
     public Snapshot<State> snapshot() {
-        InputHashChain history = privacy.map(DpSgdStep::history).orElse(InputHashChain.NONE);
-        return Snapshot.of(new State(steps, answers, lastAnswered, history))
+        return Snapshot.of(new State(steps, answers, lastAnswered))
                 .with(Snapshot.WEIGHTS, network.parameters()::values)
                 .with(optimizer.state());
     }
 
     public void restore(Snapshot<State> snapshot) {
         State state = snapshot.state();
-        privacy.ifPresent(half -> half.restore(state.history(), state.steps()));
         steps = state.steps();
         lastAnswered = state.lastAnswered();
         answers = state.answers();
-        privacy.ifPresent(half -> half.continueAfter(answers));
         network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
         optimizer.restore(snapshot.adam(steps));
     }
@@ -304,7 +279,7 @@ public final class SiteDiscriminator implements Responder {
      * @param answers gradients computed so far
      * @param lastAnswered the generator version of the last batch that was answered with a gradient
      */
-    public record State(long steps, long answers, GeneratorVersion lastAnswered, InputHashChain history) {}
+    public record State(long steps, long answers, GeneratorVersion lastAnswered) {}
 
     /** A step whose gradient is in the network, but has not been applied. */
     private record PendingStep(SyntheticBatch batch, DiscriminatorBatch fake, HalfLoss onReal, HalfLoss onFake) {}

@@ -19,10 +19,10 @@ import org.asyndgan.imaging.image.EightBit;
  */
 public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
 
-    /** The number of warm-up steps at a site that does not use differential privacy. */
+    /** The number of warm-up steps at a site. */
     public static final int STEPS = 200;
 
-    /** No warm-up. Used with differential privacy, where only steps that add noise may read real images. */
+    /** No warm-up, as in the reference code. */
     public static final WarmUp NONE = new WarmUp(0, step -> null);
 
     private static final double MAX_DETAIL = 0.7;

@@ -1,7 +1,6 @@
 /**
  * Trains the site's networks on its private images, and computes the gradient for each synthetic batch.
  *
- * <p>Read {@code SiteDiscriminator} first. {@code RealSamples} supplies its real images, and {@code DpSgdStep} implements
- * DP-SGD.
+ * <p>Read {@code SiteDiscriminator} first. {@code RealSamples} supplies its real images.
  */
 package org.asyndgan.discriminator.algorithm.gradient;

@@ -25,8 +25,8 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
@@ -40,7 +40,6 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.PatientCount;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
@@ -214,12 +213,8 @@ public final class SharedMasks {
     }
 
     public SiteManifest manifest(
-            String session,
-            Participation participation,
-            CopyCheckStatus copyCheck,
-            Optional<PrivacyStatement> privacy,
-            boolean hasDenoiser) {
-        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy, hasDenoiser);
+            String session, Participation participation, CopyCheckStatus copyCheck, boolean hasDenoiser) {
+        return new SiteManifest(site, session, participation, images(), count(), copyCheck, hasDenoiser);
     }
 
     /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */

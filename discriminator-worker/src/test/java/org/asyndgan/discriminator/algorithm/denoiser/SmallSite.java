@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -54,7 +53,7 @@ public final class SmallSite {
     }
 
     public static LocalSite open(RunSettings run, List<TrainingSample> samples) {
-        return LocalSite.of(run, SiteDataset.of("mercy", run.dataset(), samples), new byte[16], Optional.empty());
+        return LocalSite.of(run, SiteDataset.of("mercy", run.dataset(), samples), new byte[16]);
     }
 
     public static DenoiserPlan plan(RunSettings run, List<TrainingSample> samples) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -16,7 +15,6 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
-import org.asyndgan.discriminator.fixture.MemoryAccount;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A site that has T1 and FLAIR, in a run that also has T2. */
 class MissingChannelTest {
@@ -74,20 +71,14 @@ class MissingChannelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "PATCH, false, false",
-        "PATCH, true, false",
-        "PATCH, true, true",
-        "MULTI_SCALE, true, false",
-        "MULTI_SCALE, false, true"
-    })
-    void ignoresTheChannelAndAnswersWithAZeroGradientThere(String kind, boolean augmentation, boolean isPrivate) {
+    @CsvSource({"PATCH, false", "PATCH, true", "MULTI_SCALE, true", "MULTI_SCALE, false"})
+    void ignoresTheChannelAndAnswersWithAZeroGradientThere(String kind, boolean augmentation) {
         RunSettings run = RUN.with(Map.of("discriminator.kind", kind, "discriminator.augmented", augmentation));
 
-        List<FloatTensor> gradients = answers(run, isPrivate, -1);
+        List<FloatTensor> gradients = answers(run, -1);
 
-        assertThat(answers(run, isPrivate, 1)).isEqualTo(gradients);
-        assertThat(answers(run, isPrivate, 2)).isNotEqualTo(gradients);
+        assertThat(answers(run, 1)).isEqualTo(gradients);
+        assertThat(answers(run, 2)).isNotEqualTo(gradients);
         for (FloatTensor gradient : gradients) {
             for (int map = 0; map < 6; map++) {
                 int from = map * PLANE;
@@ -98,22 +89,21 @@ class MissingChannelTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void sharesNoBodyUnderDifferentialPrivacy(boolean isPrivate) {
-        try (LocalSite site = open(RUN.with("image.body", true), isPrivate)) {
+    @Test
+    void sharesTheBody() {
+        try (LocalSite site = open(RUN.with("image.body", true))) {
             for (String id : site.masks().ids()) {
                 var pixels = site.masks().labels(new MaskUse(id, 0)).histogram();
-                assertThat(pixels[1] > 0).isEqualTo(!isPrivate);
+                assertThat(pixels[1]).isPositive();
                 assertThat(pixels[2]).isEqualTo(8);
             }
         }
     }
 
     /** Returns the gradients of three batches, in which one channel (or none, for -1) is replaced by other noise. */
-    private List<FloatTensor> answers(RunSettings run, boolean isPrivate, int replaced) {
+    private List<FloatTensor> answers(RunSettings run, int replaced) {
         List<FloatTensor> gradients = new ArrayList<>();
-        try (LocalSite site = open(run, isPrivate)) {
+        try (LocalSite site = open(run)) {
             for (int step = 0; step < 3; step++) {
                 SplittableRandom random = new SplittableRandom(step);
                 float[] pixels = new float[6 * PLANE];
@@ -134,7 +124,7 @@ class MissingChannelTest {
     @Test
     void theDenoiserIgnoresTheMissingChannelAndFixesABlackOutside() {
         RunSettings run = RUN.with(Map.of("image.body", true, "draft.width", 4, "draft.siteSteps", 3));
-        try (LocalSite opened = open(run, false)) {
+        try (LocalSite opened = open(run)) {
             LocalSite site = opened.with(opened.denoiserPlan().with(new DenoiserGuard(2, true)));
             assertThat(site.trainDenoiser().verdict()).isEqualTo(DenoiserVerdict.PASSED);
             SyntheticBatch batch = SmallSite.draft(run, site.masks(), 0);
@@ -158,21 +148,9 @@ class MissingChannelTest {
         }
     }
 
-    @Test
-    void aSiteWithDifferentialPrivacyHasNoDenoiser() {
-        try (LocalSite site = open(RUN, true)) {
-            assertThat(site.trainDenoiser().verdict()).isEqualTo(DenoiserVerdict.DIFFERENTIAL_PRIVACY);
-            assertThat(site.denoiser().isLoaded()).isFalse();
-        }
-    }
-
-    private LocalSite open(RunSettings run, boolean isPrivate) {
+    private LocalSite open(RunSettings run) {
         SiteDataset dataset = SiteDataset.load(SiteFolder.open(folder).named("mercy"), run.classTable(), run.dataset());
         assertThat(dataset.missingChannels()).containsExactly("T2");
-        return LocalSite.of(
-                run,
-                dataset,
-                new byte[16],
-                isPrivate ? Optional.of(new MemoryAccount(dataset.trainSize(), 10)) : Optional.empty());
+        return LocalSite.of(run, dataset, new byte[16]);
     }
 }

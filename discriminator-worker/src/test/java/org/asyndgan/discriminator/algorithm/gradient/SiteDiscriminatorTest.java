@@ -1,7 +1,6 @@
 package org.asyndgan.discriminator.algorithm.gradient;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.asyndgan.discriminator.algorithm.gradient.TinySite.RUN;
 
@@ -10,11 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
-import org.asyndgan.discriminator.fixture.MemoryAccount;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.nn.network.AdamState;
@@ -94,7 +91,7 @@ class SiteDiscriminatorTest {
     @Test
     void itsLearningRateFollowsItsOwnAnswersDownToTheFloor() {
         RecordedRates rates = new RecordedRates();
-        discriminator = site.discriminator(RUN, Optional.empty(), network -> rates);
+        discriminator = site.discriminator(RUN, network -> rates);
 
         for (int answer = 0; answer < 12; answer++) {
             discriminator.answer(site.batch(0));
@@ -105,16 +102,6 @@ class SiteDiscriminatorTest {
                 .containsExactly(
                         new double[] {.02, .02, .02, .02, .02, .02, .02, .02, .02, .016, .012, .008, .004, 1e-4, 1e-4},
                         within(1e-12));
-    }
-
-    @Test
-    void doesNotWarmUpUnderDifferentialPrivacy() {
-        RecordedRates rates = new RecordedRates();
-
-        site.discriminator(RUN, Optional.of(new MemoryAccount(4, 10)), network -> rates)
-                .answer(site.batch(0));
-
-        assertThat(rates.rates).hasSize(1);
     }
 
     @Test
@@ -160,7 +147,7 @@ class SiteDiscriminatorTest {
     }
 
     private static float[] initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {
-        try (LocalSite local = LocalSite.of(run, dataset, secret, Optional.empty())) {
+        try (LocalSite local = LocalSite.of(run, dataset, secret)) {
             return TinySite.weights(local.discriminator());
         }
     }
@@ -210,14 +197,6 @@ class SiteDiscriminatorTest {
         }
     }
 
-    @Test
-    void doesNotClaimPrivacyForWeightsThatLearntWithout() {
-        discriminator.answer(site.batch(0));
-        SiteDiscriminator later = site.discriminator(RUN, Optional.of(new MemoryAccount(4, 10)));
-
-        assertThatThrownBy(() -> later.restore(discriminator.snapshot())).hasMessageEndingWith("(ADG-423)");
-    }
-
     private String refusal(SyntheticBatch batch) {
         float[] before = TinySite.weights(discriminator);
         SiteRefusal refusal = (SiteRefusal) discriminator.answer(batch);
@@ -234,8 +213,8 @@ class SiteDiscriminatorTest {
 
     /** Each step shows the image in another way. */
     private SiteGradient answerAfter(int steps, int pixel, float shift) {
-        SiteDiscriminator fresh = site.discriminator(
-                RUN.with("discriminator.augmented", true), Optional.empty(), network -> new RecordedRates());
+        SiteDiscriminator fresh =
+                site.discriminator(RUN.with("discriminator.augmented", true), network -> new RecordedRates());
         float[] pixels = new float[64];
         for (int i = 0; i < pixels.length; i++) {
             pixels[i] = (i * 37 % 64) / 32f - 1;

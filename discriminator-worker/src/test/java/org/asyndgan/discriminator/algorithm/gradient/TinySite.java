@@ -5,11 +5,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.Momentum;
 import org.asyndgan.fixture.TinySites;
@@ -53,26 +52,18 @@ public final class TinySite {
     }
 
     public SiteDiscriminator discriminator(RunSettings run) {
-        return discriminator(run, Optional.empty());
+        return discriminator(run, network -> new Momentum(network.parameters()));
     }
 
-    public SiteDiscriminator discriminator(RunSettings run, Optional<PrivacyAccount> account) {
-        return discriminator(run, account, network -> new Momentum(network.parameters()));
-    }
-
-    public SiteDiscriminator discriminator(
-            RunSettings run, Optional<PrivacyAccount> account, Function<Network, Optimizer> optimizer) {
-        return discriminator(run, masks, account, optimizer);
+    public SiteDiscriminator discriminator(RunSettings run, Function<Network, Optimizer> optimizer) {
+        return discriminator(run, masks, optimizer);
     }
 
     public static SiteDiscriminator discriminator(
-            RunSettings run,
-            SharedMasks masks,
-            Optional<PrivacyAccount> account,
-            Function<Network, Optimizer> optimizer) {
+            RunSettings run, SharedMasks masks, Function<Network, Optimizer> optimizer) {
         Network network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f).asDiscriminator();
         RealSamples samples = RealSamples.of(run, masks, RANDOM);
-        return new SiteDiscriminator(run, network, optimizer.apply(network), masks, samples, WARM_UP, account);
+        return new SiteDiscriminator(run, network, optimizer.apply(network), masks, samples, WARM_UP);
     }
 
     /** One grey image, brighter with each step. */

@@ -19,7 +19,6 @@ import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.mask.MaskLimits;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
@@ -107,7 +106,6 @@ public record GeneratorFile(
                         origin.shares(),
                         origin.sitesWithoutAlarm(),
                         origin.sitesWithAlarm(),
-                        origin.privacy().orElse(null),
                         origin.initialWeights().orElse(null),
                         origin.withdrawals(),
                         origin.denoisers(),
@@ -161,7 +159,6 @@ public record GeneratorFile(
             List<SiteShare> shares,
             int sitesWithoutAlarm,
             int sitesWithAlarm,
-            PrivacyStatement privacyOrNull,
             WeightsOrigin initialWeightsOrNull,
             List<Withdrawal> withdrawals,
             int denoisers,
@@ -174,7 +171,6 @@ public record GeneratorFile(
                     shares,
                     sitesWithoutAlarm,
                     sitesWithAlarm,
-                    Optional.ofNullable(privacyOrNull),
                     Optional.ofNullable(initialWeightsOrNull),
                     withdrawals,
                     0,

@@ -22,7 +22,6 @@ import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 
 /** Generates the synthetic data set from the masks and styles of the learnt sites. It depends only on the generator's state. */
@@ -126,7 +125,6 @@ public final class SyntheticDataset {
     }
 
     private SampleOrigin origin() {
-        var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
         return new SampleOrigin(
                 run.seed(),
                 generator.siteShares().values().stream()
@@ -136,7 +134,6 @@ public final class SyntheticDataset {
                         .toList(),
                 count(CopyCheckStatus.NO_ALARM),
                 count(CopyCheckStatus.ALARM),
-                privacy,
                 generator.initialOrigin(),
                 withdrawals(),
                 generator.state().revision(),

@@ -8,7 +8,6 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Status;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunStage;
 
 /**
@@ -16,7 +15,6 @@ import org.asyndgan.protocol.RunStage;
  *
  * @param images n_j, real images at the site
  * @param copyCheck the combination of all copy check statuses that the site has reported in this run
- * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  * @param masksEnd offset after the site's last mask that is used for training
  * @param hasDenoiser whether it answers draft batches
  * @param since step at which it first joined
@@ -30,7 +28,6 @@ public record Member(
         Status status,
         int images,
         CopyCheckStatus copyCheck,
-        PrivacyStatement privacyOrNull,
         long masksEnd,
         boolean hasDenoiser,
         long since,
@@ -51,7 +48,6 @@ public record Member(
                 change.status(),
                 change.images(),
                 change.copyCheck(),
-                change.privacy().orElse(null),
                 change.masksEnd(),
                 change.hasDenoiser(),
                 before.map(Member::since).orElse(step),
@@ -62,11 +58,6 @@ public record Member(
                 before.map(Member::contribution).orElse(Contribution.NONE));
     }
 
-    /** Returns the weakest differential privacy guarantee that the site has declared in this run. */
-    Optional<PrivacyStatement> privacy() {
-        return Optional.ofNullable(privacyOrNull);
-    }
-
     /** Whether the site is neither suspended nor revoked. */
     public boolean isTrusted() {
         return status != Status.SUSPENDED && status != Status.REVOKED;
@@ -75,9 +66,7 @@ public record Member(
     /** Whether a change of this member alters the data set or its card. */
     public boolean altersDataset(FoldRecord.MemberChange change) {
         boolean staysInUse = status.allowsUse() && change.status().allowsUse();
-        return !staysInUse
-                || change.copyCheck() != copyCheck
-                || !change.privacy().equals(privacy());
+        return !staysInUse || change.copyCheck() != copyCheck;
     }
 
     /** Whether a change ends the use of this member or worsens its copy check status. A site cannot repeat either at will. */
@@ -106,17 +95,6 @@ public record Member(
 
     private Member with(long next, SortedMap<Long, Long> batches, Contribution ofDraft, Contribution folded) {
         return new Member(
-                status,
-                images,
-                copyCheck,
-                privacyOrNull,
-                masksEnd,
-                hasDenoiser,
-                since,
-                until,
-                next,
-                batches,
-                ofDraft,
-                folded);
+                status, images, copyCheck, masksEnd, hasDenoiser, since, until, next, batches, ofDraft, folded);
     }
 }

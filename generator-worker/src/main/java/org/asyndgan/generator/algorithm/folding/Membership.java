@@ -16,7 +16,6 @@ import org.asyndgan.protocol.FoldRecord.MemberChange;
 import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -116,29 +115,18 @@ final class Membership {
         SiteManifest manifest = manifests.get(site);
         long masksEnd = generator.masks().end(site);
         var change = new MemberChange(
-                site,
-                Status.JOINED,
-                manifest.images(),
-                copyChecks.get(site),
-                manifest.privacy(),
-                masksEnd,
-                manifest.hasDenoiser());
+                site, Status.JOINED, manifest.images(), copyChecks.get(site), masksEnd, manifest.hasDenoiser());
         return statusOf(site) == Status.JOINED ? Optional.of(change) : Optional.empty();
     }
 
-    /** A member's privacy statement can only weaken, because a later manifest cannot protect earlier gradients. */
     private Optional<MemberChange> changeOf(SiteId site) {
         Member member = generator.members().get(site);
-        var stated = manifests.containsKey(site) ? manifests.get(site).privacy() : member.privacy();
-        var privacy = PrivacyStatement.weaker(member.privacy(), stated);
         var copyCheck = member.copyCheck().and(copyChecks.getOrDefault(site, member.copyCheck()));
         boolean hasDenoiser = manifests.containsKey(site) ? manifests.get(site).hasDenoiser() : member.hasDenoiser();
-        var change = new MemberChange(
-                site, statusOf(site), member.images(), copyCheck, privacy, member.masksEnd(), hasDenoiser);
+        var change = new MemberChange(site, statusOf(site), member.images(), copyCheck, member.masksEnd(), hasDenoiser);
         return change.status() == member.status()
                         && hasDenoiser == member.hasDenoiser()
                         && copyCheck == member.copyCheck()
-                        && privacy.equals(member.privacy())
                 ? Optional.empty()
                 : Optional.of(change);
     }

@@ -17,7 +17,6 @@ import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.MemberChange;
 import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
@@ -131,12 +130,9 @@ public record RunState(
         return has(site, Status.JOINED) && isNeeded(site);
     }
 
-    /** This run's contribution to the weights, with the privacy of its weakest site; empty until a site has joined. */
+    /** This run's contribution to the weights; empty until a site has joined. */
     Optional<WeightsOrigin> origin() {
-        return members.values().stream()
-                .map(Member::privacy)
-                .reduce(PrivacyStatement::weaker)
-                .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), weakest));
+        return members.isEmpty() ? Optional.empty() : Optional.of(WeightsOrigin.ofRun(members.size(), version.step()));
     }
 
     public boolean has(SiteId site, Status status) {

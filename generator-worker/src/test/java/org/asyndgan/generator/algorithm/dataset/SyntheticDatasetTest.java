@@ -26,7 +26,6 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.PatientCount;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
@@ -50,7 +49,7 @@ class SyntheticDatasetTest {
     private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0, 0.5));
 
     private final List<String> generated = new ArrayList<>();
-    private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
+    private final List<FoldRecord.MemberChange> memberChanges = new ArrayList<>();
     private Optional<WeightsOrigin> initial = Optional.empty();
     private RunSettings base = LinearNetwork.RUN;
 
@@ -73,8 +72,8 @@ class SyntheticDatasetTest {
 
     @Test
     void mixesTheSitesByTheirSharesAndNotByTheirMasks() {
-        promises.add(new FoldRecord.MemberChange(
-                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, Optional.empty(), 3, /* hasDenoiser= */ false));
+        memberChanges.add(new FoldRecord.MemberChange(
+                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false));
 
         publishSamples(0);
 
@@ -84,8 +83,8 @@ class SyntheticDatasetTest {
     @ParameterizedTest
     @ValueSource(strings = {"SUSPENDED", "REVOKED"})
     void hasNeitherMasksNorStyleOfAnExcludedSite(FoldRecord.Status status) {
-        promises.add(new FoldRecord.MemberChange(
-                MERCY, status, 3, CopyCheckStatus.OFF, Optional.empty(), 3, /* hasDenoiser= */ false));
+        memberChanges.add(
+                new FoldRecord.MemberChange(MERCY, status, 3, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false));
 
         SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
 
@@ -94,33 +93,16 @@ class SyntheticDatasetTest {
     }
 
     @Test
-    void promisesNoMoreThanTheWeakestSite() {
-        Optional<PrivacyStatement> strong = Optional.of(new PrivacyStatement("patient", 9, 1, 1e-5, 8, 0.1, 0.5));
-        Optional<PrivacyStatement> weak = Optional.of(new PrivacyStatement("image", 9, 3, 1e-5, 8, 0.1, 0.5));
-        promise(MERCY, strong);
+    void describesTheSitesInTheOrigin() {
+        join(MERCY);
+        join(NORTH);
 
-        promise(NORTH, Optional.empty());
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
                         EQUAL_SHARES,
                         0,
                         0,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        REVISION,
-                        MaskComparison.NONE,
-                        /* denoisers= */ 0));
-
-        promise(NORTH, weak);
-        assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(
-                        1,
-                        EQUAL_SHARES,
-                        0,
-                        0,
-                        weak,
                         Optional.empty(),
                         List.of(),
                         REVISION,
@@ -130,43 +112,29 @@ class SyntheticDatasetTest {
 
     @Test
     void countsTheSitesByTheResultOfTheirCopyCheck() {
-        promise(MERCY, Optional.empty());
-        promises.add(new FoldRecord.MemberChange(
-                NORTH,
-                FoldRecord.Status.JOINED,
-                1,
-                CopyCheckStatus.NO_ALARM,
-                Optional.empty(),
-                1,
-                /* hasDenoiser= */ false));
+        join(MERCY);
+        memberChanges.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, 1, /* hasDenoiser= */ false));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
                         EQUAL_SHARES,
                         1,
                         0,
-                        Optional.empty(),
                         Optional.empty(),
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
                         /* denoisers= */ 0));
 
-        promises.add(new FoldRecord.MemberChange(
-                NORTH,
-                FoldRecord.Status.LEFT,
-                1,
-                CopyCheckStatus.ALARM,
-                Optional.empty(),
-                1,
-                /* hasDenoiser= */ false));
+        memberChanges.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, 1, /* hasDenoiser= */ false));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
                         EQUAL_SHARES,
                         0,
                         1,
-                        Optional.empty(),
                         Optional.empty(),
                         List.of(),
                         REVISION,
@@ -175,49 +143,15 @@ class SyntheticDatasetTest {
     }
 
     @Test
-    void takesUnitAndDeltaFromTheSiteThatIsWeakestInThem() {
-        promise(MERCY, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-6, 8, 0.1, 0.5)));
-        promise(NORTH, Optional.of(new PrivacyStatement("image", 9, 1, 1e-4, 8, 0.1, 0.5)));
-
-        assertThat(publishSamples(0).get(0).get(0).origin().privacy())
-                .contains(new PrivacyStatement("image", 9, 3, 1e-4, 8, 0.1, 0.5));
-    }
-
-    @Test
-    void addsTheBoundOfTheInitialWeights() {
-        promise(MERCY, Optional.of(new PrivacyStatement("patient", 9, 0.1, 1e-5, 8, 0.1, 0.5)));
-        promise(NORTH, Optional.of(new PrivacyStatement("patient", 9, 8, 1e-5, 8, 0.1, 0.5)));
-        var earlier = WeightsOrigin.ofRun(1, 50, Optional.of(new PrivacyStatement("image", 9, 1.5, 1e-5, 8, 0.1, 1)));
+    void namesTheOriginOfTheInitialWeights() {
+        join(MERCY);
+        join(NORTH);
+        var earlier = WeightsOrigin.ofRun(1, 50);
         initial = Optional.of(earlier.then(earlier));
 
         SampleOrigin origin = publishSamples(0).get(0).get(0).origin();
 
-        // 1.5 + 1.5 + max(0.1, 8); one run protected only images.
-        assertThat(origin.privacy().map(PrivacyStatement::bound))
-                .contains("epsilon 11 at delta 3.0E-5 by image (zero-out)");
         assertThat(origin.initialWeights()).isEqualTo(initial);
-    }
-
-    @Test
-    void statesNoBoundIfAnyEarlierTrainingHadNone() {
-        var bound = Optional.of(new PrivacyStatement("patient", 9, 8, 0.4, 8, 0.1, 0.5));
-        promise(MERCY, bound);
-        promise(NORTH, bound);
-        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 50, Optional.empty());
-        WeightsOrigin bounded = WeightsOrigin.ofRun(2, 50, bound);
-
-        // In the last chain the deltas add up to 1.2.
-        for (WeightsOrigin earlier : List.of(
-                pilot,
-                WeightsOrigin.UNKNOWN,
-                pilot.then(bounded),
-                WeightsOrigin.UNKNOWN.then(bounded),
-                bounded.then(bounded))) {
-            initial = Optional.of(earlier);
-            assertThat(publishSamples(0).get(0).get(0).origin().privacy())
-                    .as("after %s", earlier)
-                    .isEmpty();
-        }
     }
 
     @Test
@@ -327,9 +261,9 @@ class SyntheticDatasetTest {
                 generator, new DatasetPlanner(generator.run(), generator.masks(), MaskProgress.NONE));
     }
 
-    private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
-        promises.add(new FoldRecord.MemberChange(
-                site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1, /* hasDenoiser= */ false));
+    private void join(SiteId site) {
+        memberChanges.add(new FoldRecord.MemberChange(
+                site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false));
     }
 
     private List<List<SyntheticSample>> publishSamples(int count) {
@@ -349,7 +283,8 @@ class SyntheticDatasetTest {
         generator.apply(CentralGeneratorTest.joining(MERCY, 3));
         generator.apply(CentralGeneratorTest.joining(NORTH, 1));
         List<List<SyntheticSample>> passes = new ArrayList<>();
-        var promised = new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), promises, List.of(), Map.of(), 0);
+        var promised =
+                new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), memberChanges, List.of(), Map.of(), 0);
         generator.apply(new FoldStep(promised, Map.of()));
         datasetOf(generator).samples(passes::add);
         return passes;

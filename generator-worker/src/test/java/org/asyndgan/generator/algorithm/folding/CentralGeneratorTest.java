@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.fixture.LinearNetwork;
@@ -165,8 +164,7 @@ public class CentralGeneratorTest {
     }
 
     public static FoldStep changing(SiteId site, FoldRecord.Status status, int masks, BatchId... batches) {
-        var change = new MemberChange(
-                site, status, masks, CopyCheckStatus.OFF, Optional.empty(), masks, /* hasDenoiser= */ false);
+        var change = new MemberChange(site, status, masks, CopyCheckStatus.OFF, masks, /* hasDenoiser= */ false);
         var record = new FoldRecord(
                 GeneratorVersion.INITIAL, List.of(), List.of(), List.of(change), List.of(batches), Map.of(), 0);
         return new FoldStep(record, Map.of());

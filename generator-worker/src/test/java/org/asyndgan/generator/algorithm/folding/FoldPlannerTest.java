@@ -20,7 +20,6 @@ import org.asyndgan.protocol.FoldRecord.MemberChange;
 import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.Rejection.Kind;
 import org.asyndgan.protocol.RunSettings;
@@ -66,27 +65,13 @@ class FoldPlannerTest {
         FoldRecord record = next().orElseThrow();
         assertThat(record.members())
                 .containsExactly(
-                        new MemberChange(
-                                MERCY,
-                                Status.JOINED,
-                                1,
-                                CopyCheckStatus.OFF,
-                                Optional.empty(),
-                                1,
-                                /* hasDenoiser= */ false),
-                        new MemberChange(
-                                ST_MARY,
-                                Status.JOINED,
-                                3,
-                                CopyCheckStatus.OFF,
-                                Optional.empty(),
-                                3,
-                                /* hasDenoiser= */ false));
+                        new MemberChange(MERCY, Status.JOINED, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false),
+                        new MemberChange(ST_MARY, Status.JOINED, 3, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false));
         assertThat(record.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DECLINED", "PAUSED", "BUDGET_SPENT", "FAILED", "LEFT"})
+    @ValueSource(strings = {"DECLINED", "PAUSED", "FAILED", "LEFT"})
     void waitsForASiteThatAwaitsApprovalButInNoOtherState(ParticipationState state) {
         invite(SYNC, MERCY, ST_MARY);
         join(MERCY);
@@ -102,7 +87,7 @@ class FoldPlannerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DECLINED, false", "BUDGET_SPENT, false", "FAILED, false", "PAUSED, true", "LEFT, true"})
+    @CsvSource({"DECLINED, false", "FAILED, false", "PAUSED, true", "LEFT, true"})
     void shrinksAQuorumThatWasSetOnlyForASiteThatWillNotCome(ParticipationState state, boolean lacksSites) {
         invite(SYNC.with("quorum", 2), MERCY, ST_MARY);
         join(MERCY);
@@ -145,33 +130,24 @@ class FoldPlannerTest {
     private void presentCopyCheck(CopyCheckStatus status) {
         log.of(MERCY)
                 .manifests
-                .add(new SiteManifest(
-                        MERCY, "s", Participation.JOINED, 1, 1, status, Optional.empty(), /* hasDenoiser= */ false));
+                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, status, /* hasDenoiser= */ false));
     }
 
     @Test
     void keepsAMembersFactsWhenItSendsOnlyItsState() {
-        var privacy = Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5));
         invite(SYNC, MERCY);
         join(MERCY);
         log.of(MERCY)
                 .manifests
                 .add(new SiteManifest(
-                        MERCY,
-                        "s",
-                        Participation.JOINED,
-                        1,
-                        1,
-                        CopyCheckStatus.OFF,
-                        privacy,
-                        /* hasDenoiser= */ false));
+                        MERCY, "s", Participation.JOINED, 1, 1, CopyCheckStatus.OFF, /* hasDenoiser= */ false));
         next();
 
         presentStateOnly(MERCY, ParticipationState.FAILED);
 
         assertThat(next().orElseThrow().members())
-                .containsExactly(new MemberChange(
-                        MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, privacy, 1, /* hasDenoiser= */ false));
+                .containsExactly(
+                        new MemberChange(MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false));
     }
 
     @Test
@@ -432,14 +408,7 @@ class FoldPlannerTest {
         @Test
         void thatClaimsMoreImagesThanMasks() {
             assertThatThrownBy(() -> new SiteManifest(
-                            MERCY,
-                            "s",
-                            Participation.JOINED,
-                            9,
-                            8,
-                            CopyCheckStatus.OFF,
-                            Optional.empty(),
-                            /* hasDenoiser= */ false))
+                            MERCY, "s", Participation.JOINED, 9, 8, CopyCheckStatus.OFF, /* hasDenoiser= */ false))
                     .hasMessageContainingAll("mercy", "9 images", "8 masks");
         }
     }
@@ -475,7 +444,6 @@ class FoldPlannerTest {
                         images,
                         images,
                         CopyCheckStatus.OFF,
-                        Optional.empty(),
                         /* hasDenoiser= */ false));
     }
 

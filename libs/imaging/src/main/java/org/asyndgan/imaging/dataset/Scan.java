@@ -1,11 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +15,6 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.BlankPicture;
@@ -404,31 +400,6 @@ public final class Scan {
         }
         IntensityWindow window = channel.window();
         return window.low() + (BodyMask.TISSUE + 1) / 2 * (window.high() - window.low());
-    }
-
-    /** The SHA-256 of the raw values of each channel that is not constant. They never leave the site. */
-    public List<String> channelHashes() {
-        List<String> hashes = new ArrayList<>();
-        ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * height() * width());
-        for (Channel channel : channels.values()) {
-            MessageDigest digest = Sha256.newDigest();
-            double first = channel.slices().apply(0).applyAsDouble(0);
-            boolean varies = false;
-            for (int z = 0; z < slices(); z++) {
-                IntToDoubleFunction slice = channel.slices().apply(z);
-                bytes.clear();
-                for (int p = 0; bytes.hasRemaining(); p++) {
-                    double value = slice.applyAsDouble(p);
-                    varies |= Double.compare(value, first) != 0;
-                    bytes.putFloat((float) value);
-                }
-                digest.update(bytes.flip());
-            }
-            if (varies) {
-                hashes.add(HexFormat.of().formatHex(digest.digest()));
-            }
-        }
-        return hashes;
     }
 
     /** An image for statistics: the first picture, or the first channel of a volume with its slices stacked. */

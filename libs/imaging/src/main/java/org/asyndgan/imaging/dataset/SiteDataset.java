@@ -175,7 +175,7 @@ public final class SiteDataset {
         return train.size();
     }
 
-    /** The patient id of each training image, the unit of differential privacy; empty unless every image has one. They never leave the site. */
+    /** The patient id of each training image; empty unless every image has one. They never leave the site. */
     public List<String> patients() {
         List<String> patients = train.stream().map(WorkingCase::patient).toList();
         return patients.contains("") ? List.of() : patients;

@@ -42,9 +42,7 @@ class NearDuplicatesTest {
         assertThat(summary.sites().get(0).profile().patients()).isEqualTo(trainingPatients);
         SiteDataset loaded = SiteDataset.load(opened, summary.classes(), DatasetSettings.resized(SIDE, Modality.GREY));
         assertThat(loaded.imagesByPatient()).hasSize(trainingPatients);
-        assertThat(loaded.patients())
-                .as("a guess is no unit of differential privacy")
-                .isEmpty();
+        assertThat(loaded.patients()).as("a guess is not a patient id").isEmpty();
         assertThat(FileList.of(site, new CaseCache(site.resolve("cache")))
                         .open(site.resolve("links"))
                         .cases())

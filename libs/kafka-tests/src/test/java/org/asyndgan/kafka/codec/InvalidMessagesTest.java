@@ -148,7 +148,7 @@ class InvalidMessagesTest {
     void manifests() {
         var manifest = new Sample(
                 TOPICS.sites(MERCY),
-                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null, false));
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, false));
 
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
@@ -173,7 +173,6 @@ class InvalidMessagesTest {
                         0,
                         0,
                         null,
-                        null,
                         List.of(),
                         0,
                         List.of(),
@@ -192,7 +191,7 @@ class InvalidMessagesTest {
     void eventsOfASite() {
         var event = new Sample(
                 TOPICS.events(MERCY),
-                new EventMessage("site/mercy", Instant.EPOCH, 0L, "started", new SiteStatusField(0L, "", false)));
+                new EventMessage("site/mercy", Instant.EPOCH, 0L, "started", new SiteStatusField(0L, false)));
 
         for (String source : List.of("generator", "site/st-mary", "site/mercy2")) {
             event.refuses("source", source, "site mercy writes as " + source);

@@ -53,7 +53,6 @@ import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.Preview;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
@@ -212,7 +211,7 @@ class RoundTripIT {
         var part = new SiteStep(2, number, value, 0.1, 0.2, OptionalDouble.of(0.3), OptionalDouble.empty());
         List<EventData> all = List.of(
                 EventData.NONE,
-                new SiteStatus(number, word, number % 2 == 0),
+                new SiteStatus(number, number % 2 == 0),
                 new Started(number, word, "17"),
                 new Stepped(value, 0.1, 0.2, 3, Map.of(MERCY, part)),
                 new Drafted(value, OptionalDouble.of(0.4), Map.of(MERCY, 2)),
@@ -330,25 +329,15 @@ class RoundTripIT {
                         ids(),
                         Arbitraries.integers().between(1, 1000),
                         Arbitraries.of(ParticipationState.values())
-                                .map(state -> new Participation(state, "reason of " + state)),
-                        privacy())
-                .as((session, images, presence, privacy) -> new SiteManifest(
+                                .map(state -> new Participation(state, "reason of " + state)))
+                .as((session, images, presence) -> new SiteManifest(
                         MERCY,
                         session,
                         presence,
                         images,
                         2 * images,
                         List.of(CopyCheckStatus.values()).get(images % 3),
-                        privacy,
-                        privacy.isEmpty() && images % 2 == 0));
-    }
-
-    private static Arbitrary<Optional<PrivacyStatement>> privacy() {
-        Arbitrary<Double> above0 = Arbitraries.doubles().between(0.01, 1000);
-        return Combinators.combine(Arbitraries.of("image", "patient"), above0, above0)
-                .as((unit, epsilon, noise) ->
-                        new PrivacyStatement(unit, 45, epsilon, 1e-5, noise, 1 / (1 + noise), epsilon / 2))
-                .optional();
+                        images % 2 == 0));
     }
 
     @Provide
@@ -361,8 +350,8 @@ class RoundTripIT {
     @Provide
     Arbitrary<SyntheticSample> samples() {
         return Combinators.combine(
-                        labels(), versions(), ids(), Arbitraries.integers().between(1, 1000), privacy())
-                .as((labels, version, id, count, privacy) -> new SyntheticSample(
+                        labels(), versions(), ids(), Arbitraries.integers().between(1, 1000))
+                .as((labels, version, id, count) -> new SyntheticSample(
                         version,
                         id,
                         count - 1,
@@ -375,10 +364,7 @@ class RoundTripIT {
                                 Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                                 count / 2,
                                 count / 3,
-                                privacy,
-                                count % 3 == 0
-                                        ? Optional.empty()
-                                        : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))),
+                                count % 3 == 0 ? Optional.empty() : Optional.of(new WeightsOrigin(true, 2, 3, 4)),
                                 List.of(new Withdrawal(version.step(), count % 2 == 0)),
                                 count / 5,
                                 new MaskComparison(
@@ -401,9 +387,8 @@ class RoundTripIT {
                         ids(),
                         scores(),
                         Arbitraries.of(FoldRecord.Status.values()),
-                        Arbitraries.of(Rejection.Kind.values()),
-                        privacy())
-                .as((version, number, reason, weight, status, kind, privacy) -> new FoldRecord(
+                        Arbitraries.of(Rejection.Kind.values()))
+                .as((version, number, reason, weight, status, kind) -> new FoldRecord(
                         version,
                         List.of(new FoldRecord.Fold(
                                 new BatchId(MERCY, number), number / 2, number / 3, weight, number, weight * 1e6)),
@@ -415,7 +400,6 @@ class RoundTripIT {
                                 status,
                                 7,
                                 List.of(CopyCheckStatus.values()).get((int) (number % 3)),
-                                privacy,
                                 number,
                                 number % 2 == 0)),
                         List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),

@@ -157,13 +157,7 @@ class SchemaRegistryIT {
         changeEachByte(MASKS, MASK);
         changeEachByte(TOPICS.gradients(MERCY), new PositionedAnswer(gradient, 2));
         changeEachByte(
-                TOPICS.events(MERCY),
-                new RunEvent(
-                        "site/mercy",
-                        Instant.EPOCH,
-                        1,
-                        "a",
-                        new SiteStatus(1, "epsilon 8 at delta 1.0E-5 by patient", false)));
+                TOPICS.events(MERCY), new RunEvent("site/mercy", Instant.EPOCH, 1, "a", new SiteStatus(1, false)));
     }
 
     private <T> void changeEachByte(Topic<T> topic, T value) {

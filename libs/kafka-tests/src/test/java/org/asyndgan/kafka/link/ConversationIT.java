@@ -229,6 +229,6 @@ class ConversationIT {
                 Instant.ofEpochMilli(1234),
                 step,
                 "started",
-                source.equals("generator") ? EventData.NONE : new SiteStatus(1, "", false));
+                source.equals("generator") ? EventData.NONE : new SiteStatus(1, false));
     }
 }

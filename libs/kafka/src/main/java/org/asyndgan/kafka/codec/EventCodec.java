@@ -70,7 +70,7 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
 
     private static Object fieldOf(EventData data) {
         if (data instanceof SiteStatus status) {
-            return new SiteStatusField(status.answers(), line(status.privacy()), status.isCopyAlarm());
+            return new SiteStatusField(status.answers(), status.isCopyAlarm());
         } else if (data instanceof Started start) {
             return new StartedField(start.parameters(), start.engine(), start.javaVersion());
         } else if (data instanceof Stepped step) {
@@ -104,7 +104,7 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
     private static EventData dataOf(Object field) {
         if (field instanceof SiteStatusField status) {
             long answers = Fields.atLeast(0, "answers", status.getAnswers());
-            return new SiteStatus(answers, line(status.getPrivacy()), status.getCopyAlarm());
+            return new SiteStatus(answers, status.getCopyAlarm());
         } else if (field instanceof StartedField start) {
             return new Started(start.getParameters(), line(start.getEngine()), line(start.getJavaVersion()));
         } else if (field instanceof SteppedField step) {

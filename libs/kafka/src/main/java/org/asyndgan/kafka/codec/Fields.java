@@ -1,12 +1,9 @@
 package org.asyndgan.kafka.codec;
 
 import java.util.Locale;
-import java.util.Optional;
 import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.schemas.PrivacyField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
 import org.asyndgan.schemas.ShareField;
@@ -65,18 +62,6 @@ final class Fields {
         return new RejectionField(RejectionKind.valueOf(why.kind().name()), line(why.reason()));
     }
 
-    static PrivacyField encode(Optional<PrivacyStatement> privacy) {
-        return privacy.map(stated -> new PrivacyField(
-                        stated.unit(),
-                        stated.units(),
-                        stated.epsilon(),
-                        stated.delta(),
-                        stated.noise(),
-                        stated.rate(),
-                        stated.spent()))
-                .orElse(null);
-    }
-
     static ShareField encode(SiteShare share) {
         return new ShareField(share.planned(), share.actual(), share.clipped(), share.dataset());
     }
@@ -91,17 +76,5 @@ final class Fields {
 
     static Rejection decode(RejectionField why) {
         return new Rejection(Rejection.Kind.valueOf(why.getKind().name()), line(why.getReason()));
-    }
-
-    static Optional<PrivacyStatement> decode(PrivacyField privacy) {
-        return Optional.ofNullable(privacy)
-                .map(stated -> new PrivacyStatement(
-                        name("privacy unit", stated.getUnit()),
-                        stated.getUnits(),
-                        stated.getEpsilon(),
-                        stated.getDelta(),
-                        stated.getNoise(),
-                        stated.getRate(),
-                        stated.getSpent()));
     }
 }

@@ -75,7 +75,6 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 MemberStatus.valueOf(change.status().name()),
                 change.images(),
                 CopyCheckField.valueOf(change.copyCheck().name()),
-                Fields.encode(change.privacy()),
                 change.masksEnd(),
                 change.hasDenoiser());
     }
@@ -105,7 +104,6 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 FoldRecord.Status.valueOf(member.getStatus().name()),
                 (int) Fields.atLeast(0, "images", member.getImages()),
                 CopyCheckStatus.valueOf(member.getCopyCheck().name()),
-                Fields.decode(member.getPrivacy()),
                 Fields.atLeast(0, "masksEnd", member.getMasksEnd()),
                 member.getHasDenoiser());
     }

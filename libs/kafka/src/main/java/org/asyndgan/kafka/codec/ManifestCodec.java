@@ -20,7 +20,6 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 manifest.images(),
                 manifest.masks(),
                 CopyCheckField.valueOf(manifest.copyCheck().name()),
-                Fields.encode(manifest.privacy()),
                 manifest.hasDenoiser());
     }
 
@@ -33,7 +32,6 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 message.getImages(),
                 message.getMasks(),
                 CopyCheckStatus.valueOf(message.getCopyCheck().name()),
-                Fields.decode(message.getPrivacy()),
                 message.getHasDenoiser());
     }
 

@@ -33,7 +33,6 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 origin.denoisers(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
-                Fields.encode(origin.privacy()),
                 origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null),
                 origin.withdrawals().stream()
                         .map(site -> new WithdrawalField(site.step(), site.isCopyAlarm()))
@@ -67,17 +66,11 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
     }
 
     private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
-        return new WeightsOriginField(
-                origin.complete(), origin.runs(), origin.sites(), origin.steps(), Fields.encode(origin.privacy()));
+        return new WeightsOriginField(origin.complete(), origin.runs(), origin.sites(), origin.steps());
     }
 
     private static WeightsOrigin decodeOrigin(WeightsOriginField field) {
-        return new WeightsOrigin(
-                field.getComplete(),
-                field.getRuns(),
-                field.getSites(),
-                field.getSteps(),
-                Fields.decode(field.getPrivacy()).orElse(null));
+        return new WeightsOrigin(field.getComplete(), field.getRuns(), field.getSites(), field.getSteps());
     }
 
     @Override
@@ -87,7 +80,6 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 message.getShares().stream().map(Fields::decode).toList(),
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),
-                Fields.decode(message.getPrivacy()),
                 Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin),
                 message.getWithdrawals().stream()
                         .map(site -> new Withdrawal(Fields.atLeast(0, "step", site.getStep()), site.getCopyAlarm()))

@@ -1,12 +1,10 @@
 package org.asyndgan.nn.torch;
 
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundGraph;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.backend.Weights;
 import org.asyndgan.nn.device.DeviceExecution;
 import org.asyndgan.nn.device.DeviceTraining;
@@ -86,18 +84,6 @@ final class TorchExecution implements DeviceExecution {
     }
 
     @Override
-    public void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use) {
-        NamedTensors inputs = last.inputs;
-        long[] seeds = last.sampleSeeds;
-        for (int row = 0; row < inputs.batch(); row++) {
-            forward(inputs.rows(row, row + 1), seeds.length == 0 ? seeds : Arrays.copyOfRange(seeds, row, row + 1));
-            weights.zeroGradients();
-            accumulateGradients(outputGradients.rows(row, row + 1));
-            use.accept(row, weights.gradients());
-        }
-    }
-
-    @Override
     public DeviceTraining training() {
         return new TorchTraining(libtorch, network, weights);
     }
@@ -114,16 +100,12 @@ final class TorchExecution implements DeviceExecution {
         weights.close();
     }
 
-    /** A forward pass together with its arguments, which are kept so that individual samples can be recomputed. */
+    /** A forward pass that can be kept for a later backward pass. */
     private final class RecordedPass implements Kept {
 
-        private final NamedTensors inputs;
-        private final long[] sampleSeeds;
         private final AutogradGraph graph;
 
         RecordedPass(NamedTensors inputs, long[] sampleSeeds) {
-            this.inputs = inputs;
-            this.sampleSeeds = sampleSeeds;
             var pass = new ForwardPass(libtorch, weights, sampleSeeds);
             this.graph = new AutogradGraph(pass, network, uploaded(inputs));
         }

@@ -1,12 +1,10 @@
 package org.asyndgan.nn.torch;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.device.DiscriminatorBatch;
@@ -126,31 +124,16 @@ final class TorchTraining implements DeviceTraining {
 
         @Override
         public HalfLoss learn(boolean isReal) {
-            return learn(samples, isReal, 0.5);
-        }
-
-        private HalfLoss learn(List<DeviceSample> some, boolean isReal, double factor) {
             return pass(
-                    some,
+                    samples,
                     /* needsGradient= */ false,
                     rows -> {
                         Map<String, Tensor> tensors = discriminate(rows);
                         Tensor loss = evaluate(losses.ofDiscriminator(isReal), tensors);
                         Tensor realness = evaluate(losses.realness(), tensors);
-                        accumulateGradients(loss.mul(new Scalar(factor)));
+                        accumulateGradients(loss.mul(new Scalar(0.5)));
                         return new HalfLoss(loss.item_double(), realness.item_double());
                     });
-        }
-
-        @Override
-        public List<HalfLoss> perSampleGradients(SampleGradientConsumer use) {
-            List<HalfLoss> results = new ArrayList<>();
-            for (int row = 0; row < samples.size(); row++) {
-                weights.zeroGradients();
-                results.add(learn(samples.subList(row, row + 1), /* isReal= */ true, 1));
-                use.accept(row, weights.gradients());
-            }
-            return results;
         }
 
         @Override

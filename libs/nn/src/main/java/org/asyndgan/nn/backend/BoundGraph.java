@@ -158,15 +158,6 @@ public final class BoundGraph {
         backward(stages.keySet(), outputGradients, Wanted.PARAMETERS);
     }
 
-    /** Runs the backward pass that {@link #addSampleGradients} needs. */
-    void prepareSampleGradients(NamedTensors outputGradients) {
-        backward(stages.keySet(), outputGradients, Wanted.ROWS);
-    }
-
-    void addSampleGradients(int row) {
-        stages.values().forEach(stage -> stage.addSampleGradients(row));
-    }
-
     /** Backpropagates through the targets and the values that depend on them. */
     private void backward(Set<Value> targets, NamedTensors outputGradients, Wanted wanted) {
         List<Graph.Node> nodes = graph.nodes();

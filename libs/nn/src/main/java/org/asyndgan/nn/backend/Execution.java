@@ -23,9 +23,6 @@ public interface Execution extends AutoCloseable {
     /** Computes ∂L/∂weights from ∂L/∂output for the last forward pass and adds it to the accumulated gradient. */
     void accumulateGradients(NamedTensors outputGradients);
 
-    /** Computes ∂L/∂weights per sample. Overwrites the accumulated gradient and consumes the forward pass. */
-    void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use);
-
     Weights weights();
 
     @Override

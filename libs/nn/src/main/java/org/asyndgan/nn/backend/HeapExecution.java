@@ -82,17 +82,6 @@ final class HeapExecution implements Execution {
     }
 
     @Override
-    public void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use) {
-        vector.publish();
-        last.graph().prepareSampleGradients(outputGradients);
-        for (int row = 0; row < outputGradients.batch(); row++) {
-            vector.zeroGradients();
-            last.graph().addSampleGradients(row);
-            use.accept(row, vector.gradients());
-        }
-    }
-
-    @Override
     public Weights weights() {
         return weights;
     }

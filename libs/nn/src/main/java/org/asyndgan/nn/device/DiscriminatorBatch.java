@@ -1,8 +1,6 @@
 package org.asyndgan.nn.device;
 
-import java.util.List;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.loss.HalfLoss;
 
 /**
@@ -22,9 +20,6 @@ public interface DiscriminatorBatch {
 
     /** Adds ½ ∂ℓ/∂θ to D's gradient, where ℓ is its loss on images that are all real or all synthetic. */
     HalfLoss learn(boolean isReal);
-
-    /** Computes ℓ and ∂ℓ/∂θ for each real image on its own. Overwrites D's gradient. */
-    List<HalfLoss> perSampleGradients(SampleGradientConsumer use);
 
     /** Computes the generator's loss. Leaves D's gradient unchanged. */
     GeneratorLoss generatorLoss();

@@ -30,20 +30,11 @@ record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
 
     /** Accumulates the bias gradient, ∂L/∂bias[o] = Σ ∂L/∂y[b, o, i, j]. */
     void addGradient(FeatureMaps dy) {
-        addGradient(dy, 0, dy.batch());
-    }
-
-    /** Adds one sample's gradient, Σ ∂L/∂y[row, o, i, j]. */
-    void addSampleGradient(FeatureMaps dy, int row) {
-        addGradient(dy, row, row + 1);
-    }
-
-    private void addGradient(FeatureMaps dy, int firstRow, int endRow) {
-        parameter.ifPresent(bias -> ParallelFor.share(
-                dy.channels(), (long) (endRow - firstRow) * dy.channels() * dy.plane(), (from, to) -> {
+        parameter.ifPresent(
+                bias -> ParallelFor.share(dy.channels(), (long) dy.batch() * dy.channels() * dy.plane(), (from, to) -> {
                     for (int channel = from; channel < to; channel++) {
                         double sum = 0;
-                        for (int row = firstRow; row < endRow; row++) {
+                        for (int row = 0; row < dy.batch(); row++) {
                             sum += Sums.sum(dy.values(), (row * dy.channels() + channel) * dy.plane(), dy.plane());
                         }
                         parameters.gradients()[bias.offset() + channel] += (float) sum;

@@ -134,10 +134,6 @@ public final class Conv2d implements Layer {
         return new Convolution(workspace, shape, parameters, weight, nativeBias, true);
     }
 
-    SampleGradient sampleGradient(Workspace workspace, Signal input, Signal output) {
-        return new SampleGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
-    }
-
     private final class Bound implements Stage {
 
         private final Signal input;
@@ -146,7 +142,6 @@ public final class Conv2d implements Layer {
         private final Optional<Padder> border;
 
         private final Convolution convolution;
-        private final SampleGradient sampleGradient;
 
         Bound(Workspace workspace, Signal input) {
             this.input = input;
@@ -159,7 +154,6 @@ public final class Conv2d implements Layer {
             this.convolution = convolution(workspace, shape, bias.parameter());
             this.output = Signal.allocate(
                     workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
-            this.sampleGradient = sampleGradient(workspace, input, output);
         }
 
         @Override
@@ -189,12 +183,6 @@ public final class Conv2d implements Layer {
                 convolution.addWeightGradient();
                 bias.addGradient(output.gradient());
             }
-        }
-
-        @Override
-        public void addSampleGradients(int row) {
-            sampleGradient.add(row);
-            bias.addSampleGradient(output.gradient(), row);
         }
     }
 }

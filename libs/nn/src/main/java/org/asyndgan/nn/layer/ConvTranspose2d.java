@@ -69,7 +69,6 @@ public final class ConvTranspose2d implements Layer {
         private final Signal input;
         private final Signal output;
         private final Convolution adjoint;
-        private final SampleGradient sampleGradient;
 
         Bound(Workspace workspace, Signal input) {
             this.input = input;
@@ -86,13 +85,6 @@ public final class ConvTranspose2d implements Layer {
                     PADDING);
             this.adjoint = new Convolution(workspace, shape, parameters, weight, Optional.empty(), false);
             this.output = Signal.allocate(workspace, x.batch(), outputs, 2 * x.height(), 2 * x.width());
-            this.sampleGradient = new SampleGradient(
-                    workspace,
-                    Conv2d.Geometry.strided(/* inputs= */ outputs, /* outputs= */ inputs, KERNEL, STRIDE, PADDING),
-                    parameters,
-                    weight,
-                    output.gradient(),
-                    x);
         }
 
         @Override
@@ -136,13 +128,6 @@ public final class ConvTranspose2d implements Layer {
                 adjoint.forward();
                 adjoint.output().store(input.gradient());
             }
-        }
-
-        /** Uses the adjoint's weight gradient, with input and output swapped. */
-        @Override
-        public void addSampleGradients(int row) {
-            sampleGradient.add(row);
-            bias.addSampleGradient(output.gradient(), row);
         }
     }
 }

@@ -24,7 +24,6 @@ final class FewChannelInput implements Stage {
     private final Padder border;
     private final FeatureMaps columns;
     private final Convolution convolution;
-    private final SampleGradient sampleGradient;
 
     FewChannelInput(Workspace workspace, Signal input, Conv2d layer, Bias bias) {
         this.input = input;
@@ -49,7 +48,6 @@ final class FewChannelInput implements Stage {
         this.convolution = layer.convolution(workspace, shape, bias.parameter());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
-        this.sampleGradient = layer.sampleGradient(workspace, input, output);
     }
 
     @Override
@@ -110,12 +108,6 @@ final class FewChannelInput implements Stage {
             convolution.addWeightGradient();
             bias.addGradient(output.gradient());
         }
-    }
-
-    @Override
-    public void addSampleGradients(int row) {
-        sampleGradient.add(row);
-        bias.addSampleGradient(output.gradient(), row);
     }
 
     private void gather(int p) {

@@ -25,7 +25,6 @@ final class FewChannelOutput implements Stage {
     private final Padder border;
     private final FeatureMaps columns;
     private final Convolution convolution;
-    private final SampleGradient sampleGradient;
 
     FewChannelOutput(Workspace workspace, Signal input, Conv2d layer, Bias bias) {
         Conv2d.Geometry geometry = layer.geometry();
@@ -50,7 +49,6 @@ final class FewChannelOutput implements Stage {
         this.convolution = layer.convolution(workspace, shape, Optional.empty());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), whole.outputHeight(), whole.outputWidth());
-        this.sampleGradient = layer.sampleGradient(workspace, input, output);
     }
 
     @Override
@@ -115,12 +113,6 @@ final class FewChannelOutput implements Stage {
             convolution.addWeightGradient();
             bias.addGradient(dy);
         }
-    }
-
-    @Override
-    public void addSampleGradients(int row) {
-        sampleGradient.add(row);
-        bias.addSampleGradient(output.gradient(), row);
     }
 
     private void shift(FeatureMaps dy, int p, int v, int at) {

@@ -133,13 +133,8 @@ public final class InstanceNorm implements Layer {
                 }
             });
             if (wanted.parameters()) {
-                addParameterGradients(0, mean.length);
+                addParameterGradients();
             }
-        }
-
-        @Override
-        public void addSampleGradients(int row) {
-            addParameterGradients(row * channels, (row + 1) * channels);
         }
 
         private void backpropagate(int map, boolean wantsInput) {
@@ -173,9 +168,9 @@ public final class InstanceNorm implements Layer {
             }
         }
 
-        private void addParameterGradients(int from, int to) {
+        private void addParameterGradients() {
             float[] gradients = parameters.gradients();
-            for (int map = from; map < to; map++) {
+            for (int map = 0; map < mean.length; map++) {
                 int channel = map % channels;
                 gradients[scale.offset() + channel] += (float) sumProduct[map];
                 gradients[shift.offset() + channel] += (float) sumGradient[map];

@@ -1,6 +1,6 @@
 package org.asyndgan.nn.layer;
 
-/** A step of a graph. DP-SGD requires that samples are independent, so only losses may use {@link BatchSum}. */
+/** A step of a graph. A network computes each sample independently of its batch, so only losses may use {@link BatchSum}. */
 public sealed interface Operator permits BinaryLayer, Layer, LinearOperator {
 
     /** Whether the result can be computed in the buffer of the first operand. */

@@ -19,17 +19,11 @@ public interface Stage {
      */
     void backward(Wanted wanted);
 
-    /** Accumulates one sample's parameter gradients, after a backward pass with {@link Wanted#ROWS}. A stage without parameters has none. */
-    default void addSampleGradients(int row) {}
-
     /** Specifies which gradients a backward pass must compute. */
     enum Wanted {
         INPUT,
         PARAMETERS,
-        BOTH,
-
-        /** Per-sample parameter gradients: the pass only prepares for {@code addSampleGradients}. */
-        ROWS;
+        BOTH;
 
         public boolean input() {
             return this == INPUT || this == BOTH;

@@ -10,7 +10,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.device.DeviceExecution;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.graph.Graph;
@@ -105,13 +104,6 @@ final class GraphNetwork implements Network {
     @Override
     public void accumulateGradients(NamedTensors outputGradients) {
         execution.accumulateGradients(complete(outputGradients));
-    }
-
-    @Override
-    public void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use) {
-        NamedTensors gradients = complete(outputGradients);
-        last = null;
-        execution.perSampleGradients(gradients, use);
     }
 
     /** Checks gradients against the last forward pass, and fills in zeros for the missing ones. */

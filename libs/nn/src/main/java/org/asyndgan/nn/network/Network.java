@@ -3,7 +3,6 @@ package org.asyndgan.nn.network;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.graph.NamedTensors;
 
@@ -47,12 +46,6 @@ public interface Network extends AutoCloseable {
     default void accumulateGradients(FloatTensor outputGradient) {
         accumulateGradients(NamedTensors.of(only(outputNames()), outputGradient));
     }
-
-    /**
-     * Computes ∂L/∂parameters for each sample of the last forward pass. Overwrites the parameter gradients and consumes
-     * the pass.
-     */
-    void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use);
 
     /**
      * Saves the activations of the last forward pass for later. A backward pass then needs {@link SavedPass#resume} or

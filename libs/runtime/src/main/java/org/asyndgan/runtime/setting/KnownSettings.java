@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The names of all settings. Any other name is an error, because a misspelt privacy setting would silently do nothing.
+ * The names of all settings. Any other name is an error, because a misspelt protection would silently do nothing.
  *
  * <p>They are the components of all {@code @ConfigurationProperties} records on the class path, so workers of different
  * kinds can share a file or an environment. Each setting has one property key and one environment variable.
@@ -63,7 +63,8 @@ final class KnownSettings {
     /**
      * Checks a source that may also contain the settings of other programs.
      *
-     * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty
+     * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty, ADG-426 if it asks for
+     *     differential privacy
      */
     static void require(PropertySource source) {
         boolean isEnvironment = source.getConvention() == PropertyConvention.ENVIRONMENT_VARIABLE;
@@ -83,6 +84,9 @@ final class KnownSettings {
         if (mapPrefixes.stream().anyMatch(name::startsWith)) {
             return;
         }
+        if (asVariable(name).contains("PRIVACY")) {
+            throw SettingsException.privacyRemoved(name);
+        }
         String withoutIndex = name.replaceFirst("\\[\\d+]$", "");
         boolean isElement = Collection.class.isAssignableFrom(types.getOrDefault(withoutIndex, Object.class));
         if (!types.containsKey(name) && !isElement) {
@@ -98,7 +102,7 @@ final class KnownSettings {
         String variable = asVariable(name);
         boolean lacksRoot =
                 variable.split("_", -1).length >= 3 && VARIABLES.types.containsKey(asVariable(ROOT + "." + name));
-        return hasRoot(variable) || lacksRoot;
+        return hasRoot(variable) || lacksRoot || variable.startsWith("SITE_PRIVACY_");
     }
 
     private static boolean hasRoot(String variable) {

@@ -179,7 +179,7 @@ class SnapshotFolderTest {
     void refusesAStateWithMoreOrFewerFieldsInsteadOfFallingBack() {
         folder(IDENTITY).save(1, Snapshot.of(new Position(1)));
 
-        for (Object state : List.of(Map.of(), Map.of("offset", 2, "privacySpent", 0.5))) {
+        for (Object state : List.of(Map.of(), Map.of("offset", 2, "loss", 0.5))) {
             folder(IDENTITY).save(2, Snapshot.of(state));
 
             assertThatThrownBy(() -> folder(IDENTITY).latest(Position.class))
@@ -191,11 +191,11 @@ class SnapshotFolderTest {
     void refusesAnotherTrainingAndNamesTheDifferences() throws IOException {
         save(1);
         byte[] before = Files.readAllBytes(file(1));
-        SnapshotFolder other = folder(
-                new TrainingIdentity(RunSettings.DEFAULT.with("seed", 8), IDENTITY.entries()).with("epsilon", 3));
+        SnapshotFolder other =
+                folder(new TrainingIdentity(RunSettings.DEFAULT.with("seed", 8), IDENTITY.entries()).with("width", 3));
 
         assertThatThrownBy(other::requireSameTraining)
-                .hasMessageContainingAll("seed was 7 and is now 8", "epsilon was not set and is now 3", "ADG-306");
+                .hasMessageContainingAll("seed was 7 and is now 8", "width was not set and is now 3", "ADG-306");
         assertThat(file(1)).hasBinaryContent(before);
         assertThat(folder(IDENTITY).requireSameTraining()).isTrue();
     }

@@ -23,12 +23,7 @@ import org.asyndgan.protocol.RunSettings;
  * @param trained the discriminator with its final weights, which no attack changes
  */
 public record AuditedSite(
-        RunSettings run,
-        SiteDataset dataset,
-        List<TrainingSample> heldOutImages,
-        boolean hasDifferentialPrivacy,
-        SharedMasks masks,
-        Network trained) {
+        RunSettings run, SiteDataset dataset, List<TrainingSample> heldOutImages, SharedMasks masks, Network trained) {
 
     static final int MAX_SAMPLES = 256;
 

@@ -12,7 +12,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;

@@ -4,14 +4,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.gradient.AugmentedSample;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
@@ -70,7 +69,7 @@ final class QueriedSite {
         RealSamples sampled = RealSamples.of(run, training, keyedRandom);
         RealSamples real = step -> step >= warmUpSteps ? withTarget(sampled.at(step)) : sampled.at(step);
         WarmUp warmUp = new WarmUp(warmUpSteps, step -> keyedRandom.at("distortion", step));
-        this.discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, Optional.empty());
+        this.discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp);
     }
 
     /** Starts a discriminator on the audited site's training images, with a learning rate that does not decay. */

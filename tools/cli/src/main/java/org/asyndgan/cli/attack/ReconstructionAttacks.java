@@ -67,8 +67,7 @@ public final class ReconstructionAttacks {
     }
 
     /**
-     * Runs all attacks, and reports the name of each before it starts. Attacks that open their own run do not simulate
-     * noise, so they are skipped at a site with differential privacy.
+     * Runs all attacks, and reports the name of each before it starts.
      *
      * @param loader loads the site's images for another run
      */
@@ -79,30 +78,25 @@ public final class ReconstructionAttacks {
         attacks.put("gradient ascent", target -> onTrained(target, this::byAscent));
         RunSettings allowed = GradientMatching.withinPolicy(site.run());
         RunSettings declined = GradientMatching.outsidePolicy(site.run());
-        if (!site.hasDifferentialPrivacy()) {
-            attacks.put(
-                    "gradient matching",
-                    target -> GradientMatching.attack(site, target, allowed, /* isProtected= */ true));
-            attacks.put(
-                    "gradient matching, outside the policy",
-                    target -> GradientMatching.attack(site, target, declined, /* isProtected= */ true));
-        }
+        attacks.put(
+                "gradient matching", target -> GradientMatching.attack(site, target, allowed, /* isProtected= */ true));
+        attacks.put(
+                "gradient matching, outside the policy",
+                target -> GradientMatching.attack(site, target, declined, /* isProtected= */ true));
         List<Reconstruction> results = new ArrayList<>();
         attacks.forEach((name, attack) -> {
             progress.accept(name);
             results.add(Reconstruction.of(name, members, heldOut, attack));
         });
-        if (!site.hasDifferentialPrivacy()) {
-            progress.accept("positive control");
-            results.add(Reconstruction.of(
-                    "control: the same without the protections",
-                    members.stream().limit(MAX_CONTROLS).toList(),
-                    List.of(),
-                    target -> GradientMatching.attack(site, target, declined, /* isProtected= */ false)));
-            progress.accept("free images");
-            results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ true));
-            results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ false));
-        }
+        progress.accept("positive control");
+        results.add(Reconstruction.of(
+                "control: the same without the protections",
+                members.stream().limit(MAX_CONTROLS).toList(),
+                List.of(),
+                target -> GradientMatching.attack(site, target, declined, /* isProtected= */ false)));
+        progress.accept("free images");
+        results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ true));
+        results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ false));
         return results;
     }
 
@@ -143,9 +137,7 @@ public final class ReconstructionAttacks {
         RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
         try (Network network = run.discriminatorNetwork().open(0)) {
             network.parameters().assign(site.trained().parameters().values());
-            Optimizer own = run.discriminatorNetwork().optimizer(network.parameters());
-            // The audit adds no noise, so a discriminator with differential privacy must not see a real image again.
-            Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, own) : own;
+            Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
             return attack.apply(target, QueriedSite.of(site, target, run, network, optimizer, 0));
         }
     }

@@ -53,10 +53,9 @@ public final class DataSettings {
      *
      * @param given paths of the settings that the user or the preset specified
      * @param data measured in the plane that the user specified, if any
-     * @param isPrivate whether the sites use differential privacy, which does not cover body masks
      * @throws org.asyndgan.base.CodedException ADG-210 if the sites' units differ and the user has not chosen the channels
      */
-    public static RunSettings apply(RunSettings run, Set<String> given, DataProfile data, boolean isPrivate) {
+    public static RunSettings apply(RunSettings run, Set<String> given, DataProfile data) {
         var settings = new DataSettings(run, given, data);
         settings.chooseChannels();
         settings.chooseClasses();
@@ -64,7 +63,7 @@ public final class DataSettings {
         settings.choose("image.symmetry", data.symmetry());
         settings.choose("image.patch", Math.max(PATCH, run.sizeMultiple()));
         if (data.grid().hasVolumes()) {
-            settings.chooseForVolumes(data.grid(), isPrivate);
+            settings.chooseForVolumes(data.grid());
         } else {
             settings.chooseForPictures(data.grid());
         }
@@ -147,7 +146,7 @@ public final class DataSettings {
         return (long) (Math.ceil((double) Math.round(grid.fieldOfView() / spacing) / unit) * unit);
     }
 
-    private void chooseForVolumes(Grid grid, boolean isPrivate) {
+    private void chooseForVolumes(Grid grid) {
         Plane plane = requested.image().plane();
         if (plane != Plane.NONE && plane != grid.plane()) {
             // Another plane would only mislabel the synthetic volumes.
@@ -156,7 +155,7 @@ public final class DataSettings {
         }
         choose("image.plane", grid.plane());
         choose("image.sliceSpacing", grid.sliceSpacing());
-        choose("image.body", !isPrivate && !data.isFilledWithTissue());
+        choose("image.body", !data.isFilledWithTissue());
         if (requested.image().loadSize() > 0 && !given.contains("image.spacing")) {
             // For volumes, the user's load size is expressed as a spacing.
             choose("image.spacing", spacingToFit(grid, requested.image().loadSize()));

@@ -14,9 +14,6 @@ import java.util.TreeMap;
  */
 public record LocalSettings(String data, List<String> labelMap, Scoring scoring, Map<String, String> properties) {
 
-    /** The property that turns differential privacy on. */
-    public static final String EPSILON = "asyndgan.site.privacy-epsilon";
-
     /** The property that names the generator's initial weights. */
     public static final String INITIAL_WEIGHTS = "asyndgan.generator.initial-weights";
 
@@ -26,18 +23,12 @@ public record LocalSettings(String data, List<String> labelMap, Scoring scoring,
         properties = Map.copyOf(properties);
     }
 
-    public boolean hasDifferentialPrivacy() {
-        return properties.containsKey(EPSILON);
-    }
-
-    /** Whether the sites keep their body masks, on request or because differential privacy would not cover them. */
     public boolean withholdsBody() {
-        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
+        return Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
     }
 
-    /** Whether the sites train no denoisers, on request or because differential privacy would not cover them. */
     public boolean withholdsDenoisers() {
-        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-denoiser"));
+        return Boolean.parseBoolean(properties.get("asyndgan.site.withhold-denoiser"));
     }
 
     public boolean withholdsSliceOrder() {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.setting.SettingsException;
 
 /** The sizes of a run's networks and the lengths of its stages. Each preset is a partial run file among the resources. */
 public enum Preset {
@@ -22,12 +23,13 @@ public enum Preset {
     /** Adds the image size and the steps of the paper's experiment on brain tumours. */
     PAPER_BRAIN,
     /** Adds the image size and the steps of the paper's experiment on nuclei. */
-    PAPER_NUCLEI,
-    /** The default with small discriminators, for differential privacy. */
-    PRIVATE;
+    PAPER_NUCLEI;
 
     /** Returns the preset with a name such as {@code paper-brain}, or throws {@link IllegalArgumentException}. */
     public static Preset named(String name) {
+        if (name.equals("private")) {
+            throw SettingsException.privacyRemoved("--preset private");
+        }
         List<String> names = Stream.of(values()).map(Preset::toString).toList();
         if (!names.contains(name)) {
             throw new IllegalArgumentException(

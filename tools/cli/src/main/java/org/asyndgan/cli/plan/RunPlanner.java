@@ -67,16 +67,14 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
      * Returns the run for these sites.
      *
      * @param data measured in the {@link #requested} plane, if there is one
-     * @param isPrivate whether the sites are known to use differential privacy, which {@link Preset#PRIVATE} implies
      * @throws IllegalArgumentException if an override is invalid, or the networks do not fit the images
      * @throws org.asyndgan.base.CodedException ADG-210 if the sites' units differ and no override chooses the channels
      */
-    public RunSettings plan(DataProfile data, boolean isPrivate) {
-        boolean plansPrivacy = isPrivate || preset == Preset.PRIVATE;
-        RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data, plansPrivacy);
+    public RunSettings plan(DataProfile data) {
+        RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data);
         run = withDraftSize(run);
         run = withSteps(run, denoisers(run, data));
-        if (!plansPrivacy && denoisers(run, data) > 0) {
+        if (denoisers(run, data) > 0) {
             run = withFreshGradients(run, data.trainingSites());
         } else if (preset.settings().generator().kind() == GeneratorKind.REFINER) {
             // The paper's generator will take the refiner's place, and it computes whole images.
@@ -85,8 +83,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         if (run.image().size() > MAX_SIZE_OF_FULL_BATCH) {
             run = choose(run, "segmentation.batchSize", (run.segmentation().batchSize() + 1) / 2);
         }
-        // The noise of differential privacy already prevents overfitting.
-        boolean augments = !plansPrivacy && DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
+        boolean augments = DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
         run = choose(run, "discriminator.augmented", augments);
         run.requireNetworksFit();
         return run;
@@ -168,7 +165,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         }
         if (denoisers == 0) {
             return "No site can have a denoiser, which needs " + DenoiserGuard.STANDARD.minPatients()
-                    + " training patients and neither differential privacy nor --withhold-denoiser, so all "
+                    + " training patients and no --withhold-denoiser, so all "
                     + run.steps() + " steps train the paper's generator";
         }
         return "Stages: up to " + run.denoiserSteps() + " steps for the denoisers at " + denoisers

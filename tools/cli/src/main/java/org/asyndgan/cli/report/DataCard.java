@@ -55,7 +55,8 @@ record DataCard(
 
     private static final String REAL_MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";
-    private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
+    private static final String NO_GUARANTEE =
+            "there is no formal guarantee, and so no bound on what they may reveal about real images.";
     private static final String BODY = " The same holds for the patients' body outlines, where sites shared them."
             + " They are not labelled here, but the images show them.";
 
@@ -125,8 +126,7 @@ record DataCard(
     }
 
     private String privacy() {
-        return "- Masks: " + maskPrivacy() + "\n- Images: " + images(first.origin()) + "\n- Copies: "
-                + copies(first.origin());
+        return "- Masks: " + maskPrivacy() + "\n- Images: " + NO_GUARANTEE + "\n- Copies: " + copies(first.origin());
     }
 
     /** Whether the masks are those of {@code generate --masks}. */
@@ -318,29 +318,6 @@ record DataCard(
             text +=
                     " This is the sites' own statement about the batches that they received during this run's training.";
         }
-        text += " " + copySearch.orElse("No site has checked the images in this data set.");
-        if (checking < origin.sites()) {
-            text +=
-                    " A site with differential privacy never runs the check, because its bound would not cover an alarm.";
-        }
-        return text;
-    }
-
-    private static String images(SampleOrigin origin) {
-        Optional<WeightsOrigin> initial = origin.initialWeights();
-        if (origin.privacy().isPresent()) {
-            String bound = origin.privacy().get().bound() + ". It covers the real images, not the masks.";
-            if (initial.isEmpty()) {
-                return "the discriminators were trained with differential privacy, at the weakest site with " + bound;
-            }
-            return "the discriminators were trained with differential privacy, as were those that produced the initial"
-                    + " weights. The bounds of each run's weakest site add up to " + bound;
-        }
-        if (initial.isEmpty() || initial.get().privacy().isPresent()) {
-            return "the discriminators were trained without differential privacy" + UNBOUND;
-        }
-        return initial.get().complete()
-                ? "the initial weights were trained without differential privacy" + UNBOUND
-                : "the initial weights may have been trained on any images without differential privacy" + UNBOUND;
+        return text + " " + copySearch.orElse("No site has checked the images in this data set.");
     }
 }

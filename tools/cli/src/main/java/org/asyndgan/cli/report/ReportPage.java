@@ -16,17 +16,13 @@ import org.asyndgan.segmentation.evaluation.TextTable;
 final class ReportPage {
 
     private static final List<String> TRAFFIC =
-            List.of("site", "real images", "batches", "gradients", "received", "sent", "differential privacy");
+            List.of("site", "real images", "batches", "gradients", "received", "sent");
 
     private static final List<Map.Entry<String, String>> TRAFFIC_TERMS = List.of(
             Map.entry("real images", "The site’s training images. They were never sent."),
             Map.entry("batches", "Groups of synthetic images that the site received and answered."),
             Map.entry("gradients", "The answers that the generator learnt from. Each says how to change the images."),
-            Map.entry("received, sent", "The size of the batches, and that of the site’s masks and answers."),
-            Map.entry(
-                    "differential privacy",
-                    "Noise that bounds what the answers can reveal about one patient’s images; a lower ε is stricter."
-                            + " Where it is not used, there is no such bound."));
+            Map.entry("received, sent", "The size of the batches, and that of the site’s masks and answers."));
 
     private static final String STAGES =
             " A denoiser is a network that a site trains on its real images and keeps. A draft is a coarse image that is made from a mask, and the refiner adds its detail.";
@@ -111,8 +107,7 @@ final class ReportPage {
                         Long.toString(site.batches()),
                         Long.toString(site.gradients()),
                         RunMemory.size(site.bytesIn()),
-                        RunMemory.size(site.bytesOut()),
-                        site.privacy().isEmpty() ? "not used" : site.privacy()))
+                        RunMemory.size(site.bytesOut())))
                 .toList();
         return new TextTable(TRAFFIC, rows).html() + Html.terms(TRAFFIC_TERMS);
     }

@@ -110,7 +110,6 @@ public record RunReport(
      * @param images number of real training images, which stayed at the site
      * @param batches number of batches that the site answered
      * @param gradients number of gradients that were folded
-     * @param privacy a description of its differential privacy guarantee; empty if there is none
      * @param share empty if the generator has not reported it
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -121,7 +120,6 @@ public record RunReport(
             long gradients,
             long bytesIn,
             long bytesOut,
-            String privacy,
             Optional<SiteShare> share) {}
 
     /**

@@ -58,7 +58,7 @@ public final class InProcessRun {
                             local.denoiser(),
                             Optional.empty(),
                             "in-process",
-                            discriminator.privacy().isEmpty(),
+                            /* sendsRealScores= */ true,
                             link,
                             SnapshotSchedule.none(),
                             AnswerJournal.inMemory(generator.run()),

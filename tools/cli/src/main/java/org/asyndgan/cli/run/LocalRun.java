@@ -111,7 +111,7 @@ public final class LocalRun {
                         baselines) {
                     SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
                     synthetic.write(samples, run, List.of());
-                    Optional<DatasetCopies> copies = findCopies(samples);
+                    DatasetCopies copies = findCopies(samples);
                     screen.note("The data set is written to " + RunOutcome.shown(synthetic.path()));
                     outcome = report(samples, trainUNets(read, samples), copies);
                 }
@@ -210,11 +210,7 @@ public final class LocalRun {
         return recorder.step() >= step || workers.isDone(GENERATOR);
     }
 
-    /** Empty under differential privacy, whose bound would not cover a result on the data card. */
-    private Optional<DatasetCopies> findCopies(SampleFile samples) {
-        if (folder.local().hasDifferentialPrivacy()) {
-            return Optional.empty();
-        }
+    private DatasetCopies findCopies(SampleFile samples) {
         List<SiteDataset> real = new LazyList<>(
                 data.sites().size(), site -> data.load(data.sites().get(site), run));
         List<TrainingSample> all = samples.samples();
@@ -225,7 +221,7 @@ public final class LocalRun {
         DatasetCopies copies =
                 DatasetCopies.find(run, synthetic, real, folder.path().resolve("copies"), screen);
         SyntheticFolder.of(folder.path()).addResults(samples, run, List.of(), Optional.of(copies.description()));
-        return Optional.of(copies);
+        return copies;
     }
 
     /** Returns the scores, starting with that of the U-Net on the synthetic images. */
@@ -279,10 +275,10 @@ public final class LocalRun {
         }
     }
 
-    private RunOutcome report(SampleFile samples, List<UNetScore> scores, Optional<DatasetCopies> copies) {
+    private RunOutcome report(SampleFile samples, List<UNetScore> scores, DatasetCopies copies) {
         screen.stage("Writing the report");
-        SyntheticFolder.of(folder.path()).addResults(samples, run, scores, copies.map(DatasetCopies::description));
-        List<String> copyAlarms = copies.map(DatasetCopies::alarms).orElse(List.of());
+        SyntheticFolder.of(folder.path()).addResults(samples, run, scores, Optional.of(copies.description()));
+        List<String> copyAlarms = copies.alarms();
         List<String> warnings = recorder.writeReport(folder, scores, samples, stack.broker(), copyAlarms)
                 .alarms();
         warnings.forEach(screen::note);

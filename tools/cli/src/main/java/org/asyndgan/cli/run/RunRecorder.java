@@ -167,7 +167,6 @@ final class RunRecorder {
                 broker.bytesOf(topics.synthetic(id).name()),
                 broker.bytesOf(topics.gradients(id).name())
                         + broker.bytesOf(topics.masks(id).name()),
-                watch.status(id).map(SiteStatus::privacy).orElse(""),
                 watch.latest(Shares.class).map(shares -> shares.sites().get(id)));
     }
 

@@ -59,9 +59,7 @@ final class UnattendedSite {
             throw unavailable("has paused itself: " + pause.get().text() + ". Free disk space if the disk is full. "
                     + howToResume() + " If the pause recurs, start a run with a new name.");
         }
-        boolean isExpected = history.openRuns().stream()
-                .anyMatch(seen -> !history.state(seen.run()).equals(Participation.BUDGET_SPENT.toString()));
-        if (hasExited && isExpected) {
+        if (hasExited && !history.openRuns().isEmpty()) {
             throw unavailable("was stopped before the end of the run. "
                     + (pause.isPresent() ? howToResume() : "Repeat this command with --resume."));
         }

@@ -1,6 +1,5 @@
 package org.asyndgan.cli.run;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +9,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Split;
@@ -29,21 +28,16 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
         String sites = "--sites=" + String.join(",", data.siteNames());
         Map<String, List<String>> commands = new LinkedHashMap<>();
         commands.put(GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
-        Map<String, Path> ledgers = ledgers(data);
-        data.siteNames().forEach(site -> commands.put("site-" + site, site(site, ledgers)));
+        data.siteNames().forEach(site -> commands.put("site-" + site, site(site)));
         commands.put(SEGMENTER, segmenter(data));
         return commands;
     }
 
     public void writeSecrets(LocalData data) {
-        // Secrets derived from the seed make a run reproducible. Differential privacy needs random ones.
-        if (!folder.local().hasDifferentialPrivacy()) {
-            data.siteIds()
-                    .forEach(site -> SiteSecret.write(
-                            folder.state(),
-                            site,
-                            SimulatedSecret.of(folder.run().seed(), site)));
-        }
+        // Secrets derived from the seed make a run reproducible.
+        data.siteIds()
+                .forEach(site -> SiteSecret.write(
+                        folder.state(), site, SimulatedSecret.of(folder.run().seed(), site)));
     }
 
     /** Builds a command line from a subcommand, its flags, the common flags and the properties that apply to it. */
@@ -68,24 +62,13 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
         return command;
     }
 
-    private Map<String, Path> ledgers(LocalData data) {
-        LocalSettings local = folder.local();
-        if (!local.hasDifferentialPrivacy() || local.properties().containsKey("asyndgan.site.privacy-ledger")) {
-            return Map.of();
-        }
-        return LocalLedgers.assign(folder.path().resolveSibling("ledgers"), data.sites());
-    }
-
-    private List<String> site(String site, Map<String, Path> ledgers) {
+    private List<String> site(String site) {
         LocalSettings local = folder.local();
         List<String> flags = labelMap(LabelMapping.parse(local.labelMap()).of(site));
         // The parent command has already shown the warnings.
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept=all"));
         // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
-        if (ledgers.containsKey(site)) {
-            flags.add("--privacy-ledger=" + ledgers.get(site));
-        }
         return of("site", flags);
     }
 

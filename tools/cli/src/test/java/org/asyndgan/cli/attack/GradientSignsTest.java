@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -15,7 +14,7 @@ import org.asyndgan.discriminator.algorithm.gradient.AugmentedSample;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -60,8 +59,7 @@ class GradientSignsTest {
                     QueriedSite.frozenAfter(0, new Adam(network.parameters(), AdamSettings.GAN)),
                     masks,
                     step -> Collections.nCopies(2, AugmentedSample.unchanged(MEMBER_SAMPLES.get(0))),
-                    WarmUp.NONE,
-                    Optional.empty());
+                    WarmUp.NONE);
 
             long revealed = IntStream.range(0, 4)
                     .mapToLong(member -> revealedPixels(site, member))

@@ -33,7 +33,7 @@ class ReconstructionAttacksTest {
                 Collections.nCopies(2, new TrainingSample(FloatTensor.zeros(1, SIDE, SIDE), mask));
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), samples);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
-        var site = new AuditedSite(RUN, dataset, samples, false, masks, null);
+        var site = new AuditedSite(RUN, dataset, samples, masks, null);
         var style = new Style(masks.site(), false, new DraftStyle(0, 1, List.of(-0.5f, 0.5f), false, false));
 
         try (CaseRenderer generator = CaseRenderer.open(RUN)) {

@@ -63,7 +63,7 @@ class ReconstructionTest {
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), samples);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
-        return new AuditedSite(RUN, dataset, List.of(phantom(-1)), false, masks, trained);
+        return new AuditedSite(RUN, dataset, List.of(phantom(-1)), masks, trained);
     }
 
     /** A disc on black, with bright and dark spots that its mask does not show. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LocalSettingsTest {
 
     @ParameterizedTest
-    @CsvSource({"withhold-body, true, true", "withhold-body, false, false", "privacy-epsilon, 8, true"})
+    @CsvSource({"withhold-body, true, true", "withhold-body, false, false"})
     void knowsWhetherTheSitesWithholdTheirBodies(String setting, String value, boolean withholds) {
         var local = new LocalSettings("data", List.of(), Scoring.ALL_REAL, Map.of("asyndgan.site." + setting, value));
 

@@ -187,7 +187,7 @@ class RunDataTest {
         LocalData.of(settings, run, Plane.NONE);
         LocalData resumed = LocalData.of(settings, run, Plane.NONE);
         RunSettings derived = DataSettings.apply(
-                RunSettings.DEFAULT, Set.of(), resumed.summary().profile(), false);
+                RunSettings.DEFAULT, Set.of(), resumed.summary().profile());
         SiteFolder original =
                 DatasetFolder.open(Path.of(settings.data())).sites().get(0);
         SiteFolder kept = resumed.sites().get(0);

@@ -124,7 +124,7 @@ class RunPlannerTest {
             sites.put("site-" + site, nuclei.sites().get("tissue"));
         }
 
-        RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of()).plan(new DataProfile(sites), false);
+        RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of()).plan(new DataProfile(sites));
 
         assertThat(run.draftSteps()).isEqualTo(300 * 50);
         assertThat(run.steps()).isEqualTo(300 * 50 + 3000);
@@ -149,20 +149,15 @@ class RunPlannerTest {
         int patchesPerSide = plan(Map.of()).image().size() / 64;
         long steps = 800 + 40L * nuclei.trainingImages() * patchesPerSide * patchesPerSide / 4;
 
-        assertThat(augments(Map.of("steps", steps), false)).isTrue();
-        assertThat(augments(Map.of("steps", steps - 1), false)).isFalse();
-        assertThat(augments(Map.of("steps", steps, "discriminator.augmented", false), false))
-                .isFalse();
-        assertThat(augments(Map.of("steps", steps), true)).isFalse();
-        assertThat(plan(Preset.PRIVATE, Map.of("steps", steps)).discriminator().augmented())
+        assertThat(augments(Map.of("steps", steps))).isTrue();
+        assertThat(augments(Map.of("steps", steps - 1))).isFalse();
+        assertThat(augments(Map.of("steps", steps, "discriminator.augmented", false)))
                 .isFalse();
     }
 
     @Test
     void sendsFourPatchesUnlessThePapersGeneratorWillComputeWholeImages() {
         assertThat(plan(Map.of()).batchSize()).isEqualTo(4);
-        assertThat(new RunPlanner(Preset.DEFAULT, Map.of()).plan(nuclei, true).batchSize())
-                .isOne();
         assertThat(plan(Preset.PAPER, Map.of()).batchSize()).isOne();
         assertThat(plan(Preset.PAPER_NUCLEI, Map.of()).batchSize()).isEqualTo(2);
     }
@@ -217,9 +212,9 @@ class RunPlannerTest {
         return ((Number) values.get(path)).longValue();
     }
 
-    private static boolean augments(Map<String, Object> overrides, boolean isPrivate) {
+    private static boolean augments(Map<String, Object> overrides) {
         return new RunPlanner(Preset.DEFAULT, overrides)
-                .plan(nuclei, isPrivate)
+                .plan(nuclei)
                 .discriminator()
                 .augmented();
     }
@@ -229,6 +224,6 @@ class RunPlannerTest {
     }
 
     private static RunSettings plan(Preset preset, Map<String, Object> overrides) {
-        return new RunPlanner(preset, overrides).plan(nuclei, false);
+        return new RunPlanner(preset, overrides).plan(nuclei);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalDouble;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
@@ -53,8 +54,8 @@ class TrainingWatchTest {
 
     @Test
     void notesASiteThatDoesNotTakePart() {
-        assertThat(TrainingWatch.noteOf(event(new SiteChanged(MERCY, Participation.BUDGET_SPENT))))
-                .hasValueSatisfying(note -> assertThat(note).contains("mercy", "budget spent", "ADG-425"));
+        assertThat(TrainingWatch.noteOf(event(new SiteChanged(MERCY, Participation.failed(ErrorCode.ANSWER_LIMIT)))))
+                .hasValueSatisfying(note -> assertThat(note).contains("mercy", "failed", "ADG-402"));
         assertThat(TrainingWatch.noteOf(event(new SiteChanged(MERCY, Participation.JOINED))))
                 .isEmpty();
     }
@@ -91,7 +92,7 @@ class TrainingWatchTest {
 
     @Test
     void notesAnAlarmOfTheCopyCheck() {
-        var alarm = new RunEvent("site/mercy", Instant.EPOCH, 0, "copied", new SiteStatus(1, "", true));
+        var alarm = new RunEvent("site/mercy", Instant.EPOCH, 0, "copied", new SiteStatus(1, true));
 
         assertThat(TrainingWatch.noteOf(alarm))
                 .hasValueSatisfying(note -> assertThat(note).contains("mercy", "ADG-450"));

@@ -56,7 +56,7 @@ final class Reports {
                 Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
                 Map.of("mercy", Map.of()));
         var site = new RunReport.SiteTraffic(
-                "mercy", 40, 401, 400, 3_355_443, 25_690_112, "", Optional.of(new SiteShare(0.5, 0.25, 0.25, 0.5)));
+                "mercy", 40, 401, 400, 3_355_443, 25_690_112, Optional.of(new SiteShare(0.5, 0.25, 0.25, 0.5)));
         return new RunReport(
                         "demo",
                         7,

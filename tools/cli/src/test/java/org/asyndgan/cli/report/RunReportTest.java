@@ -107,7 +107,7 @@ class RunReportTest {
                 .containsOnlyOnce("<svg")
                 .doesNotContain("<table", "previews");
         assertThat(html.replaceAll("(?s)<details>.*?</details>", "")).doesNotContain("<table");
-        assertThat(html).contains("<p>previews</p>", "<dt>pooled Dice</dt>", "<dt>differential privacy</dt>");
+        assertThat(html).contains("<p>previews</p>", "<dt>pooled Dice</dt>", "<dt>gradients</dt>");
     }
 
     @Test

@@ -24,7 +24,6 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
@@ -218,7 +217,7 @@ class SyntheticFolderTest {
                         "rank 1 (5)",
                         "Compared with a site’s own images",
                         "Masks: they are new",
-                        "trained without differential privacy",
+                        "no formal guarantee",
                         "run nuclei, seed 7")
                 .doesNotContain("mercy", "null", "Not evaluated");
     }
@@ -239,7 +238,6 @@ class SyntheticFolderTest {
                 clear,
                 alarmed,
                 Optional.empty(),
-                Optional.empty(),
                 List.of(),
                 0,
                 MaskComparison.NONE,
@@ -258,7 +256,6 @@ class SyntheticFolderTest {
                 TestSamples.ORIGIN.shares(),
                 2,
                 1,
-                Optional.empty(),
                 Optional.empty(),
                 withdrawals,
                 0,
@@ -279,61 +276,33 @@ class SyntheticFolderTest {
     }
 
     @Test
-    void reportsThePrivacyBound() throws IOException {
-        PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
-
+    void reportsThatThereIsNoPrivacyBound() throws IOException {
         String card = card(new SampleOrigin(
                 7,
                 Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                 0,
                 0,
-                Optional.of(weakest),
                 Optional.empty(),
                 List.of(),
                 0,
                 MaskComparison.NONE,
                 /* denoisers= */ 0));
 
-        assertThat(card)
-                .contains("may still tell that it was used", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
+        assertThat(card).contains("may still tell that it was used", "no bound", "Not evaluated");
     }
 
     @Test
-    void reportsTheInitialWeightsAndTheBoundOfAllRuns() throws IOException {
-        var sum = Optional.of(new PrivacyStatement("patient", 9, 11, 2e-5, 8, 0.1, 0.5));
-        var initial =
-                WeightsOrigin.ofRun(2, 900, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
-
-        String card = card(new SampleOrigin(
-                7,
-                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
-                0,
-                0,
-                sum,
-                Optional.of(initial),
-                List.of(),
-                0,
-                MaskComparison.NONE,
-                /* denoisers= */ 0));
-
-        assertThat(card)
-                .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
-                .doesNotContain("unknown");
-    }
-
-    @Test
-    void statesNoEpsilonAfterInitialWeightsWithoutABound() {
-        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 900, Optional.empty());
+    void reportsTheInitialWeights() {
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 900);
 
         assertThat(cardAfter(pilot))
-                .contains("initial weights were trained without differential privacy")
-                .doesNotContain("epsilon", "unknown");
+                .contains("an earlier run with 2 sites and 900 steps")
+                .doesNotContain("unknown");
         assertThat(cardAfter(WeightsOrigin.UNKNOWN))
                 .contains("unknown origin", "no bound")
-                .doesNotContain("epsilon", "earlier run");
+                .doesNotContain("earlier run");
         assertThat(cardAfter(WeightsOrigin.UNKNOWN.then(pilot).then(pilot)))
-                .contains("2 earlier runs", "1800 steps", "unknown origin")
-                .doesNotContain("epsilon");
+                .contains("2 earlier runs", "1800 steps", "unknown origin");
     }
 
     private static String cardAfter(WeightsOrigin initial) {
@@ -342,7 +311,6 @@ class SyntheticFolderTest {
                 Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                 0,
                 0,
-                Optional.empty(),
                 Optional.of(initial),
                 List.of(),
                 0,

@@ -29,7 +29,6 @@ public final class TestSamples {
             0,
             0,
             Optional.empty(),
-            Optional.empty(),
             List.of(),
             0,
             MaskComparison.NONE,

@@ -14,7 +14,7 @@ import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteFolder;

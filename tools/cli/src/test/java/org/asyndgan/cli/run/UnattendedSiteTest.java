@@ -32,11 +32,9 @@ class UnattendedSiteTest {
     }
 
     @Test
-    void aSiteMayExitOnlyWhenItsBudgetIsSpentOrTheRunIsClosed() {
+    void aSiteMayExitOnlyWhenTheRunIsClosed() {
         var site = new UnattendedSite(state, "mercy", "first");
         append(AuditEvent.SEEN, "");
-        append(AuditEvent.STATE, Participation.BUDGET_SPENT.toString());
-        site.requireAvailable(true);
 
         append(AuditEvent.STATE, Participation.JOINED.toString());
         site.requireAvailable(false);

@@ -24,7 +24,10 @@ class WorkerCommandsTest {
         folder.keep(
                 RunSettings.DEFAULT.with("name", "first"),
                 new LocalSettings(
-                        "../../samples/nuclei", List.of(), Scoring.ALL_REAL, Map.of(LocalSettings.EPSILON, "8")));
+                        "../../samples/nuclei",
+                        List.of(),
+                        Scoring.ALL_REAL,
+                        Map.of("asyndgan.site.withhold-body", "true")));
         ComputeThreads.settle(folder, 0, 16, 4, note -> {});
         Map<String, List<String>> commands;
         try (LocalStack stack = LocalStack.prepare(folder.path())) {
@@ -32,12 +35,10 @@ class WorkerCommandsTest {
         }
 
         String runFile = "--run-file=" + folder.settings();
-        String epsilon = "--set=" + LocalSettings.EPSILON + "=8";
-        assertThat(commands.get("generator")).contains(runFile).doesNotContain(epsilon);
-        assertThat(commands.get("segmenter")).doesNotContain(runFile, epsilon);
-        assertThat(commands.get("site-tissue"))
-                .contains(epsilon, "--privacy-ledger=" + runs.resolve("ledgers/tissue"))
-                .doesNotContain(runFile);
+        String ofSites = "--set=asyndgan.site.withhold-body=true";
+        assertThat(commands.get("generator")).contains(runFile).doesNotContain(ofSites);
+        assertThat(commands.get("segmenter")).doesNotContain(runFile, ofSites);
+        assertThat(commands.get("site-tissue")).contains(ofSites).doesNotContain(runFile);
         assertThat(commands.values()).allMatch(command -> command.contains("--threads=4"));
         commands.values().forEach(command -> Asyndgan.commandLine().parseArgs(command.toArray(String[]::new)));
     }

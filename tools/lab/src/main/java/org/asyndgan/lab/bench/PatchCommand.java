@@ -63,7 +63,7 @@ final class PatchCommand implements Runnable {
         // A site may insist on augmenting the small images, so both sizes get it.
         Map<String, Object> overrides = Map.of("image.size", size, "discriminator.augmented", true);
         RunSettings run = new RunPlanner(Preset.DEFAULT, overrides)
-                .plan(DatasetSummary.of(folder).profile(), false)
+                .plan(DatasetSummary.of(folder).profile())
                 .with(Map.of("draft.steps", 1, "draft.siteSteps", 1, "generator.realMasks", true));
         LocalSite site = LocalSite.of(run, SiteDataset.load(folder.sites().get(0), run.classTable(), run.dataset()));
         CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site.masks()).orElseThrow();

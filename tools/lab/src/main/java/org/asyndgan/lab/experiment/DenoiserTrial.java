@@ -25,7 +25,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.SiteDataset;

@@ -133,8 +133,7 @@ public final class ExperimentCommand implements Runnable {
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, plane);
         // The GANs are comparable only if a sync step uses a gradient from every site.
-        RunSettings run =
-                planner.plan(summary.profile(), /* isPrivate= */ false).with("quorum", 0);
+        RunSettings run = planner.plan(summary.profile()).with("quorum", 0);
         screen.note(DataSettings.describe(run, summary.profile()));
         ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());

@@ -4,14 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.LocalSite;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -119,7 +118,7 @@ public final class Gaussians {
             byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(site.site()));
             Network discriminator = DISCRIMINATOR.open(
                     weights.at("site").at(site.site()).at("weights").value());
-            sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
+            sites.add(LocalSite.of(run, site, secret, discriminator));
         }
         Network generator = GENERATOR.open(weights.at("generator").value());
         try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {

@@ -12,7 +12,7 @@ import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -60,7 +60,7 @@ public final class GuardsCommand implements Callable<Integer> {
         DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
 
         RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of())
-                .plan(DatasetSummary.of(folder).profile(), /* isPrivate= */ false);
+                .plan(DatasetSummary.of(folder).profile());
         List<SiteDataset> sites = folder.trainingSites().stream()
                 .map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
                 .toList();

@@ -30,7 +30,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final InProcessRun loops;
     private final List<String> warnings = new ArrayList<>();
 
-    /** Creates an instance that trains the run's networks, without differential privacy. */
+    /** Creates an instance that trains the run's networks. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
         this(
                 run,

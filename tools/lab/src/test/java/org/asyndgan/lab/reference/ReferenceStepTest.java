@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -153,9 +152,7 @@ class ReferenceStepTest {
                 site.masks().all().forEach(log.of(site.id()).masks::add);
                 log.of(site.id())
                         .manifests
-                        .add(site.masks()
-                                .manifest(
-                                        "session", Participation.JOINED, CopyCheckStatus.OFF, Optional.empty(), false));
+                        .add(site.masks().manifest("session", Participation.JOINED, CopyCheckStatus.OFF, false));
             }
             var loop = new GeneratorLoop(
                     generator,
@@ -228,8 +225,7 @@ class ReferenceStepTest {
                         step -> examples.stream()
                                 .map(AugmentedSample::unchanged)
                                 .toList(),
-                        WarmUp.NONE,
-                        Optional.empty()),
+                        WarmUp.NONE),
                 examples);
     }
 

@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
-import org.asyndgan.discriminator.fixture.MemoryAccount;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.runtime.checkpoint.SnapshotStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,11 +85,8 @@ class AbsenceSimulation {
 
     /** A null record crashes its reader, like a record that decompresses beyond the heap. */
     @Test
-    void aRunWithoutARevokedSiteReadsNoNewRecordOfItAndKeepsItsPrivacyStatement() {
+    void aRunWithoutARevokedSiteReadsNoNewRecordOfItAndStillCountsIt() {
         SimulatedRun simulated = new SimulatedRun(SYNC, TinySites.in(root, "mercy", "st-mary"), 5);
-        simulated
-                .siteIds()
-                .forEach(site -> simulated.makePrivate(site, new MemoryAccount(simulated.images(site), 100)));
         simulated.startAll().runTo(3);
         simulated.kill(MERCY);
         simulated.log.of(MERCY).manifests.add(null);
@@ -108,32 +101,7 @@ class AbsenceSimulation {
         simulated.runTo(STEPS);
         simulated.loop().publishSamples();
 
-        assertThat(simulated.log.samples().all().get(0).origin().privacy()).isPresent();
-    }
-
-    @Test
-    void aSiteThatEnablesDifferentialPrivacyLateGivesTheDataSetNoBound() {
-        SimulatedRun simulated = started(SYNC);
-        simulated.runTo(3);
-
-        var stated = Optional.of(new PrivacyStatement("image", 4, 1, 1e-5, 8, 0.5, 0));
-        for (SiteId site : simulated.siteIds()) {
-            var manifests = simulated.log.of(site).manifests;
-            SiteManifest first = manifests.all().get(0);
-            manifests.add(new SiteManifest(
-                    first.site(),
-                    first.session(),
-                    Participation.JOINED,
-                    first.images(),
-                    first.masks(),
-                    first.copyCheck(),
-                    stated,
-                    /* hasDenoiser= */ false));
-        }
-        simulated.runTo(STEPS);
-        simulated.loop().publishSamples();
-
-        assertThat(simulated.log.samples().all().get(0).origin().privacy()).isEmpty();
+        assertThat(simulated.log.samples().all().get(0).origin().sites()).isEqualTo(2);
     }
 
     @Test

@@ -70,7 +70,7 @@ class MissingDataSimulation {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"without", "revoked", "DECLINED", "BUDGET_SPENT", "FAILED"})
+    @ValueSource(strings = {"without", "revoked", "DECLINED", "FAILED"})
     void continuesIfOverruledOrIfTheSiteWillNotReturn(String how) {
         TimedFederation federation = atStep150(FoldMode.ASYNC);
         federation.present(LARGE, Participation.COPY_ALARM, CopyCheckStatus.ALARM);

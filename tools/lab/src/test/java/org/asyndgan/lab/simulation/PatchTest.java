@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -13,7 +12,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -108,7 +107,7 @@ class PatchTest {
                 List.of(new MaskUse(masks.ids().get(0), 5, top, left)),
                 FloatTensor.generate(p -> 0, 1, 1, 16, 16));
 
-        try (LocalSite site = LocalSite.of(RUN, masks, SECRET, Optional.empty())) {
+        try (LocalSite site = LocalSite.of(RUN, masks, SECRET)) {
             assertThat(site.discriminator().accepts(batch)).isEqualTo(isInside);
         }
     }

@@ -14,13 +14,12 @@ import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
-import org.asyndgan.discriminator.algorithm.gradient.PrivacyAccount;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.discriminator.algorithm.privacy.KeyedRandom;
-import org.asyndgan.discriminator.algorithm.privacy.SimulatedSecret;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.Momentum;
@@ -58,7 +57,6 @@ public final class SimulatedRun {
     private final Map<SiteId, MemorySnapshots> siteSnapshots = new TreeMap<>();
     private final MemorySnapshots generatorSnapshots = new MemorySnapshots();
     private final Map<SiteId, SiteLoop> sites = new TreeMap<>();
-    private final Map<SiteId, PrivacyAccount> accounts = new TreeMap<>();
     private final Map<SiteId, AnswerJournal> counters = new TreeMap<>();
     private final SplittableRandom random;
     private Supplier<Network> network = () -> new LinearNetwork(2, 1, 0.3f, -0.2f);
@@ -86,11 +84,6 @@ public final class SimulatedRun {
                 .with(Map.of("discriminator.kind", "PATCH", "discriminator.learningRate", 0.02));
     }
 
-    /** Enables differential privacy with this account at the site's next start. */
-    public void makePrivate(SiteId site, PrivacyAccount account) {
-        accounts.put(site, account);
-    }
-
     /** Replaces the generator's network at its next start. */
     public void generateBy(Supplier<Network> generators) {
         network = generators;
@@ -98,10 +91,6 @@ public final class SimulatedRun {
 
     public List<SiteId> siteIds() {
         return List.copyOf(datasets.keySet());
-    }
-
-    public int images(SiteId site) {
-        return datasets.get(site).trainSize();
     }
 
     public SimulatedRun startAll() {
@@ -140,8 +129,7 @@ public final class SimulatedRun {
                 new Momentum(linear.parameters()),
                 masks,
                 RealSamples.of(run, masks, new KeyedRandom(secret)),
-                new WarmUp(3, step -> new KeyedRandom(new byte[16]).at("distortion", step)),
-                Optional.ofNullable(accounts.get(site)));
+                new WarmUp(3, step -> new KeyedRandom(new byte[16]).at("distortion", step)));
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.siteEnd(site, () -> random.nextInt(3));
         var cadence = new SnapshotSchedule(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -85,14 +84,7 @@ final class TimedFederation {
         log.of(site.id())
                 .manifests
                 .add(new SiteManifest(
-                        site.id(),
-                        "s",
-                        state,
-                        site.images(),
-                        site.images(),
-                        copyCheck,
-                        Optional.empty(),
-                        /* hasDenoiser= */ false));
+                        site.id(), "s", state, site.images(), site.images(), copyCheck, /* hasDenoiser= */ false));
     }
 
     /** The site answers nothing more until this time. */

@@ -6,7 +6,6 @@ import static org.asyndgan.lab.simulation.TimedFederation.ASYNC;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
@@ -76,8 +75,8 @@ class WithdrawalSimulation {
     @CsvSource({"DECLINED, NO_ALARM, false", "DECLINED, ALARM, false", "PAUSED, ALARM, true", "LEFT, ALARM, true"})
     void leavesOutASiteThatDeclinesOrStopsWithAnAlarm(
             ParticipationState state, CopyCheckStatus check, boolean isAlarm) {
-        var stateOnly = new SiteManifest(
-                MERCY.id(), "s", new Participation(state, ""), 0, 0, check, Optional.empty(), /* hasDenoiser= */ false);
+        var stateOnly =
+                new SiteManifest(MERCY.id(), "s", new Participation(state, ""), 0, 0, check, /* hasDenoiser= */ false);
         federation.log.of(MERCY.id()).manifests.add(stateOnly);
 
         assertUnusedUntilTheEnd();

@@ -46,7 +46,6 @@ public record RunSummary(
      * @param tripP50 median time from generating a batch to folding its gradient, in milliseconds
      * @param dropped batches closed without a gradient, by reason
      * @param weight of the latest folded gradient
-     * @param privacy the privacy budget reported by the site; null without differential privacy
      */
     public record SiteRow(
             String site,
@@ -59,8 +58,7 @@ public record RunSummary(
             Long tripP95,
             long folded,
             Map<String, Long> dropped,
-            Double weight,
-            String privacy) {}
+            Double weight) {}
 
     /** A fixed mask from which previews are generated. Sizes are in pixels. */
     public record ProbeMask(int probe, String site, int height, int width, int tiles) {}

@@ -77,11 +77,7 @@ public final class RunView {
     /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
     public synchronized void event(RunEvent event) {
         messages.add(event);
-        if (event.data() instanceof SiteStatus status) {
-            if (!status.privacy().isEmpty()) {
-                site(event.site().orElseThrow()).reportedPrivacy(status.privacy());
-            }
-        } else {
+        if (!(event.data() instanceof SiteStatus)) {
             centralEvent(event);
         }
     }

@@ -12,7 +12,6 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.PrivacyStatement;
 import org.asyndgan.protocol.RunStage;
 
 /** Status and counts of one site, from the journal and the generator's events. Not thread-safe. */
@@ -27,7 +26,6 @@ final class SiteStatistics {
     private Optional<Integer> images = Optional.empty();
     private Optional<Instant> lastSeen = Optional.empty();
     private Optional<FoldRecord.Fold> latest = Optional.empty();
-    private Optional<String> privacy = Optional.empty();
     private Optional<String> absence = Optional.empty();
     private String reason = "";
     private long folded;
@@ -39,7 +37,6 @@ final class SiteStatistics {
         waitsForRefiner = !stage.needsSite(change.hasDenoiser());
         status = change.status();
         images = Optional.of(change.images());
-        privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::description));
         if (status == FoldRecord.Status.JOINED) {
             lastSeen = Optional.of(at);
         }
@@ -86,11 +83,6 @@ final class SiteStatistics {
         }
     }
 
-    /** Records the privacy budget spent so far, as reported in the site's own events. */
-    void reportedPrivacy(String description) {
-        privacy = Optional.of(WorkerMessages.truncate(description));
-    }
-
     /** Builds the site's table row. {@code end} is the time of the run's last step, or empty during training. */
     RunSummary.SiteRow row(String name, Instant now, Optional<Instant> end) {
         return new RunSummary.SiteRow(
@@ -105,8 +97,7 @@ final class SiteStatistics {
                 tripQuantile(0.95).orElse(null),
                 folded,
                 Map.copyOf(drops),
-                latest.map(FoldRecord.Fold::weight).orElse(null),
-                privacy.orElse(null));
+                latest.map(FoldRecord.Fold::weight).orElse(null));
     }
 
     private String state(Instant now, Optional<Instant> end) {

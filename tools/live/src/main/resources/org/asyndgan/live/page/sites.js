@@ -14,7 +14,6 @@ const columns = [
   ['Dropped', (r) => dropped(r.dropped), () => 'wraps'],
   ['Images', (r) => number(r.images)],
   ['Weight', (r) => number(r.weight)],
-  ['Privacy', (r) => r.privacy ?? 'no budget', () => 'wraps'],
 ];
 
 function dropped(reasons) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -73,13 +72,7 @@ class RunViewTest {
         Instant later = START.plusSeconds(3600);
         List<FoldRecord.MemberChange> joined = Stream.of(MERCY, other)
                 .map(site -> new FoldRecord.MemberChange(
-                        site,
-                        FoldRecord.Status.JOINED,
-                        40,
-                        CopyCheckStatus.OFF,
-                        Optional.empty(),
-                        40,
-                        site.equals(MERCY)))
+                        site, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, 40, site.equals(MERCY)))
                 .toList();
         view.record(
                 new FoldRecord(new GeneratorVersion(1, 0), List.of(), List.of(), joined, List.of(), Map.of(), 0),
@@ -148,7 +141,7 @@ class RunViewTest {
     void ignoresGeneratorAndTrainerEventsFromSites() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new RunEvent("site/mercy", START, 1, "", new Validated(1, 0.99)));
-        view.event(new RunEvent("site/mercy", START, 1L << 60, "scored, dice 0.99", new SiteStatus(7, "7", false)));
+        view.event(new RunEvent("site/mercy", START, 1L << 60, "scored, dice 0.99", new SiteStatus(7, false)));
 
         var summary = view.summary(START);
         assertThat(summary.steps()).isEqualTo(100);
@@ -200,7 +193,7 @@ class RunViewTest {
         void byTheJournalEvenIfItsOwnEventsStillCome() {
             publish(0, FoldRecord.Status.JOINED, START);
             publish(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
-            view.event(new RunEvent("site/mercy", START.plusSeconds(61), 0, "started", new SiteStatus(0, "", false)));
+            view.event(new RunEvent("site/mercy", START.plusSeconds(61), 0, "started", new SiteStatus(0, false)));
 
             assertThat(state(START.plusSeconds(61))).isEqualTo("left");
 
@@ -392,7 +385,7 @@ class RunViewTest {
         @Test
         void whatAHostileSiteSendsWithoutDisplacingOthers() {
             String text = "x".repeat(100_000);
-            var flood = new RunEvent("site/mercy", START.plusSeconds(9999), 0, text, new SiteStatus(0, text, false));
+            var flood = new RunEvent("site/mercy", START.plusSeconds(9999), 0, text, new SiteStatus(0, false));
 
             view.event(flood);
             view.event(new RunEvent("generator", START, 0, "started", new Started(7, "nd4j", "17")));
@@ -425,7 +418,7 @@ class RunViewTest {
                 List.of(),
                 List.of(),
                 List.of(new FoldRecord.MemberChange(
-                        MERCY, status, 40, CopyCheckStatus.OFF, Optional.empty(), 40, /* hasDenoiser= */ false)),
+                        MERCY, status, 40, CopyCheckStatus.OFF, 40, /* hasDenoiser= */ false)),
                 List.of(),
                 Map.of(),
                 0);
@@ -465,13 +458,7 @@ class RunViewTest {
                 List.of(),
                 step == 0
                         ? List.of(new FoldRecord.MemberChange(
-                                MERCY,
-                                FoldRecord.Status.JOINED,
-                                40,
-                                CopyCheckStatus.OFF,
-                                Optional.empty(),
-                                40,
-                                /* hasDenoiser= */ false))
+                                MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, 40, /* hasDenoiser= */ false))
                         : List.of(),
                 batches,
                 Map.of(),

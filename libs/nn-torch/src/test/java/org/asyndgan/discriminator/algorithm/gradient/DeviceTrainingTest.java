@@ -105,8 +105,7 @@ class DeviceTrainingTest {
 
     private static List<FloatTensor> results(DiscriminatorBatch batch, Network network) {
         List<FloatTensor> results = new ArrayList<>();
-        List<HalfLoss> losses =
-                new ArrayList<>(batch.perSampleGradients((row, gradient) -> results.add(vector(gradient))));
+        List<HalfLoss> losses = new ArrayList<>();
         for (boolean isReal : List.of(true, false)) {
             network.parameters().zeroGradients();
             losses.add(batch.learn(isReal));

@@ -1,4 +1,4 @@
-package org.asyndgan.discriminator.algorithm.privacy;
+package org.asyndgan.discriminator.algorithm.secret;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,17 +33,9 @@ public final class KeyedRandom {
 
     /** Returns a new stream for a purpose and a step. The stream is not thread-safe. */
     public RandomGenerator at(String purpose, long step) {
-        return at(purpose, ByteBuffer.allocate(Long.BYTES).putLong(step).array());
-    }
-
-    /**
-     * Returns a new stream for a purpose and a history. The stream is not thread-safe.
-     *
-     * @param history distinguishes this use of the purpose from all others
-     */
-    public RandomGenerator at(String purpose, byte[] history) {
         try {
-            byte[] key = mark(purpose, history);
+            byte[] key =
+                    mark(purpose, ByteBuffer.allocate(Long.BYTES).putLong(step).array());
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
             cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(new byte[16]));
             return new Stream(cipher);
@@ -52,14 +44,14 @@ public final class KeyedRandom {
         }
     }
 
-    /** HMAC-SHA256 of a purpose and a history: 32 bytes that reveal nothing about either without the secret. */
-    public byte[] mark(String purpose, byte[] history) {
+    /** HMAC-SHA256 of a purpose and a message: 32 bytes that reveal nothing about either without the secret. */
+    public byte[] mark(String purpose, byte[] message) {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(secret);
             mac.update(purpose.getBytes(StandardCharsets.UTF_8));
             mac.update((byte) 0);
-            return mac.doFinal(history);
+            return mac.doFinal(message);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This Java runtime lacks HMAC-SHA256", e);
         }

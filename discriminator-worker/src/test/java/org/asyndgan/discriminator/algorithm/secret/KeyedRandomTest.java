@@ -1,4 +1,4 @@
-package org.asyndgan.discriminator.algorithm.privacy;
+package org.asyndgan.discriminator.algorithm.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.asyndgan.discriminator.algorithm.privacy;
+package org.asyndgan.discriminator.algorithm.secret;
 
 import java.util.Arrays;
 import org.asyndgan.base.Seed;
