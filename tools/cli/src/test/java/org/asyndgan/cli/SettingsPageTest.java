@@ -2,6 +2,9 @@ package org.asyndgan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.micronaut.context.annotation.ConfigurationProperties;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.asyndgan.generator.worker.GeneratorProperties;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
@@ -71,7 +75,7 @@ or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknow
                     setting -> setting instanceof RecordComponent part && !listed.contains(Settings.nameOf(part)));
         }
         page.append("\n## Without a flag\n\nSet these with `--set` or `--config`:\n\n");
-        SettingsCountTest.properties()
+        properties()
                 .map(Settings::nameOf)
                 .filter(name -> !listed.contains(name))
                 .sorted()
@@ -82,6 +86,16 @@ or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknow
         assertThat(Path.of("../../docs/settings.md"))
                 .as("copy tools/cli/%s to docs", generated)
                 .hasSameTextualContentAs(generated);
+    }
+
+    private static Stream<RecordComponent> properties() {
+        return new ClassFileImporter()
+                        .withImportOption(new ImportOption.DoNotIncludeTests())
+                        .withImportOption(location -> location.contains("Properties.class"))
+                        .importPackages("org.asyndgan")
+                        .stream()
+                        .filter(type -> type.isAnnotatedWith(ConfigurationProperties.class))
+                        .flatMap(type -> Stream.of(type.reflect().getRecordComponents()));
     }
 
     private void addWithoutFlag(String prefix, Class<?> group) {
