@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.Responder;
@@ -208,7 +209,7 @@ public final class SiteLoop {
         SyntheticBatch revealed = responder.revealedBy(received.batch());
         CopyCheck check = copyCheck.get();
         // Meanwhile, D computes the part of its step that can still be discarded.
-        Optional<CopyCheck.Alarm> alarm = Overlap.run(
+        Optional<CopyAlarm> alarm = Overlap.run(
                 "copy-check",
                 () -> check.check(revealed),
                 () -> responder.prepare(received.batch()),
@@ -216,7 +217,7 @@ public final class SiteLoop {
         return alarm.isEmpty();
     }
 
-    private void report(CopyCheck.Alarm alarm, SiteInbox.Received received) {
+    private void report(CopyAlarm alarm, SiteInbox.Received received) {
         transitionTo(Participation.COPY_ALARM);
         observer.copyAlarm(alarm);
         String reason = "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")";

@@ -1,6 +1,6 @@
 package org.asyndgan.discriminator.algorithm;
 
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -27,7 +27,7 @@ public interface SiteObserver extends SnapshotSchedule.Observer {
     default void refused(long offset, String reason) {}
 
     /** Called on a copy check alarm. The site has then paused. */
-    default void copyAlarm(CopyCheck.Alarm alarm) {}
+    default void copyAlarm(CopyAlarm alarm) {}
 
     /** Called when the answered batches in this offset range cannot be replayed, so D's training on them is lost. */
     default void lost(long from, long to, String reason) {}

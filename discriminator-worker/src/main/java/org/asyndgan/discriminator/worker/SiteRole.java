@@ -24,7 +24,7 @@ import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.approval.AuditEntry;
@@ -455,7 +455,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     }
 
     /** Saves the two images of an alarm, and puts it on the page. Returns a sentence that leads to them. */
-    private String show(CopyCheck.Alarm alarm, SiteImages images) {
+    private String show(CopyAlarm alarm, SiteImages images) {
         RunSettings run = images.run();
         view.refusedRun(
                 run.name(),

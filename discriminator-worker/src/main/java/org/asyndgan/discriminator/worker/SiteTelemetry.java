@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.protocol.EventData.SiteStatus;
@@ -78,7 +78,7 @@ final class SiteTelemetry implements SiteObserver {
     private final Consumer<Participation> onChange;
     private final Runnable onSending;
     private final LongConsumer onSent;
-    private final Function<CopyCheck.Alarm, String> onAlarm;
+    private final Function<CopyAlarm, String> onAlarm;
     private long answers;
 
     /** Creates the telemetry. {@code onSent} receives the published event count at each snapshot and at the end. */
@@ -89,7 +89,7 @@ final class SiteTelemetry implements SiteObserver {
             Consumer<Participation> onChange,
             Runnable onSending,
             LongConsumer onSent,
-            Function<CopyCheck.Alarm, String> onAlarm) {
+            Function<CopyAlarm, String> onAlarm) {
         this.properties = properties;
         this.telemetry = telemetry;
         this.view = view;
@@ -186,7 +186,7 @@ final class SiteTelemetry implements SiteObserver {
 
     /** Publishes only the error code. The name of the image appears only on the site's page. */
     @Override
-    public void copyAlarm(CopyCheck.Alarm alarm) {
+    public void copyAlarm(CopyAlarm alarm) {
         String whereToLook = onAlarm.apply(alarm);
         event(COPY_ALARM)
                 .with("code", ErrorCode.COPY_ALARM)
@@ -195,7 +195,7 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     /** Describes an alarm; {@code image} is how the text refers to the real image. */
-    static String explain(CopyCheck.Alarm alarm, String image) {
+    static String explain(CopyAlarm alarm, String image) {
         String what =
                 switch (alarm.kind()) {
                     case COPY -> "A synthetic image is a near copy of ";

@@ -7,6 +7,7 @@ import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.RUN;
 import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Mode;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
@@ -37,7 +38,7 @@ class CopyAlarmTest {
     private final MemoryLog log = new MemoryLog(Runnable::run);
     private final MemoryLog.SiteTopics topics = log.of(TinySite.MERCY);
     private final MemorySnapshots snapshots = new MemorySnapshots();
-    private final List<CopyCheck.Alarm> alarms = new ArrayList<>();
+    private final List<CopyAlarm> alarms = new ArrayList<>();
     private final AnswerJournal sent = AnswerJournal.inMemory(RUN);
     private SiteDiscriminator discriminator;
 
@@ -56,7 +57,7 @@ class CopyAlarmTest {
                 .containsExactly(
                         tuple(Participation.JOINED, CopyCheckStatus.NO_ALARM),
                         tuple(Participation.COPY_ALARM, CopyCheckStatus.ALARM));
-        assertThat(alarms).extracting(CopyCheck.Alarm::image).containsExactly(3);
+        assertThat(alarms).extracting(CopyAlarm::image).containsExactly(3);
     }
 
     @Test
@@ -68,7 +69,7 @@ class CopyAlarmTest {
 
         assertThat(topics.answers.all())
                 .hasExactlyElementsOfTypes(SiteRefusal.class, SiteGradient.class, SiteRefusal.class);
-        assertThat(alarms).extracting(CopyCheck.Alarm::image).containsExactly(3, 2);
+        assertThat(alarms).extracting(CopyAlarm::image).containsExactly(3, 2);
     }
 
     @Test
@@ -131,7 +132,7 @@ class CopyAlarmTest {
             }
         }
 
-        assertThat(alarms).extracting(CopyCheck.Alarm::kind).containsExactly(CopyCheck.Kind.CONVERGENCE);
+        assertThat(alarms).extracting(CopyAlarm::kind).containsExactly(CopyAlarm.Kind.CONVERGENCE);
     }
 
     @Test
@@ -162,7 +163,7 @@ class CopyAlarmTest {
     private SiteLoop run(Mode mode) {
         SiteObserver observer = new SiteObserver() {
             @Override
-            public void copyAlarm(CopyCheck.Alarm alarm) {
+            public void copyAlarm(CopyAlarm alarm) {
                 alarms.add(alarm);
             }
         };

@@ -25,6 +25,7 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
@@ -342,7 +343,7 @@ class HostileLogSimulation {
         }
 
         @Override
-        public void copyAlarm(CopyCheck.Alarm alarm) {
+        public void copyAlarm(CopyAlarm alarm) {
             isPaused = true;
             count("copy alarms");
         }

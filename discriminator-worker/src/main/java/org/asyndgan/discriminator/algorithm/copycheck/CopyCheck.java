@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm.Kind;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder.Finding;
 import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -96,8 +96,8 @@ public final class CopyCheck {
      * @param batch a batch that the discriminator accepts, or a draft batch with the denoised images
      * @return the alarm with the highest correlation, if there is any
      */
-    public Optional<Alarm> check(SyntheticBatch batch) {
-        Optional<Alarm> alarm = judge(compare(batch));
+    public Optional<CopyAlarm> check(SyntheticBatch batch) {
+        Optional<CopyAlarm> alarm = judge(compare(batch));
         alarms += alarm.isPresent() ? 1 : 0;
         return alarm;
     }
@@ -126,15 +126,15 @@ public final class CopyCheck {
     }
 
     /** The other half of a {@link #check}: adds a batch to the evidence of the run. */
-    public Optional<Alarm> judge(ComparedBatch batch) {
-        List<Alarm> raised = new ArrayList<>();
+    public Optional<CopyAlarm> judge(ComparedBatch batch) {
+        List<CopyAlarm> raised = new ArrayList<>();
         for (List<Finding> row : batch.rows) {
             for (Finding finding : row) {
                 if (finding.closest().correlation() > closest) {
                     closest = finding.closest().correlation();
                     threshold = finding.threshold();
                 }
-                Optional<Alarm> copy =
+                Optional<CopyAlarm> copy =
                         finding.countsAsWhole() ? finding.copyFrom(finding.threshold()) : testMatchRate(finding);
                 copy.or(() -> batch.isDraft ? Optional.empty() : testConvergence(finding))
                         .ifPresent(raised::add);
@@ -145,10 +145,10 @@ public final class CopyCheck {
                 resemblances.values().removeIf(count -> count == 0);
             }
         }
-        return raised.stream().max(Comparator.comparingDouble(Alarm::correlation));
+        return raised.stream().max(Comparator.comparingDouble(CopyAlarm::correlation));
     }
 
-    private Optional<Alarm> testMatchRate(Finding finding) {
+    private Optional<CopyAlarm> testMatchRate(Finding finding) {
         Match match = finding.closest();
         boolean isMatch = match.correlation() >= Calibration.MATCH;
         boolean overall = addEvidence(finding, "all", isMatch);
@@ -171,7 +171,7 @@ public final class CopyCheck {
         return sum >= MAX_EVIDENCE;
     }
 
-    private Optional<Alarm> testConvergence(Finding finding) {
+    private Optional<CopyAlarm> testConvergence(Finding finding) {
         double limit = finding.calibration().resemblanceThreshold();
         Optional<Match> own = finding.matches().stream()
                 .filter(match -> match.mask().equals(finding.mask()) && match.correlation() >= limit)
@@ -220,25 +220,6 @@ public final class CopyCheck {
         /** Disables the check. */
         OFF
     }
-
-    /** Why an alarm was raised. */
-    public enum Kind {
-        /** One whole synthetic image is much closer to a real one than other patients are. */
-        COPY,
-        /** Synthetic patches match real ones significantly more often than other patients' patches do. */
-        MATCH_RATE,
-        /** Many recent synthetic images have one patient's mask and resemble that patient's image. */
-        CONVERGENCE
-    }
-
-    /**
-     * A real image that is being copied. None of this may leave the site.
-     *
-     * @param image index among the site's training images
-     * @param correlation the correlation of the detail that the mask does not explain, from {@code threshold} to 1
-     * @param sideBySide the real image or patch on the left, and the synthetic one on the right; [C, N, 2N] in [−1, 1]
-     */
-    public record Alarm(Kind kind, int image, double correlation, double threshold, FloatTensor sideBySide) {}
 
     /**
      * The results of a check so far.

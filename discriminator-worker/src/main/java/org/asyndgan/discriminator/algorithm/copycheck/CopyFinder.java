@@ -15,8 +15,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Alarm;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Kind;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm.Kind;
 import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -105,7 +104,7 @@ public final class CopyFinder {
     }
 
     /** Returns the real image that a whole sample of the run's finished data set copies, if any. */
-    public Optional<Alarm> findCopy(TrainingSample sample) {
+    public Optional<CopyAlarm> findCopy(TrainingSample sample) {
         return compare(onGrid(sample), NO_MASK).stream()
                 .flatMap(finding -> finding.wholeCopy().stream())
                 .findFirst();
@@ -194,19 +193,19 @@ public final class CopyFinder {
             return countsAsWhole() ? calibration().pauseThreshold() : Calibration.MATCH;
         }
 
-        Optional<Alarm> wholeCopy() {
+        Optional<CopyAlarm> wholeCopy() {
             return copyFrom(calibration().copyThreshold());
         }
 
-        Optional<Alarm> copyFrom(double threshold) {
+        Optional<CopyAlarm> copyFrom(double threshold) {
             return closest().correlation() >= threshold
                     ? Optional.of(alarm(Kind.COPY, closest(), threshold))
                     : Optional.empty();
         }
 
-        Alarm alarm(Kind kind, Match match, double threshold) {
+        CopyAlarm alarm(Kind kind, Match match, double threshold) {
             FloatTensor real = finder.index.real(match.mask(), match.place()).image();
-            return new Alarm(kind, match.image(), match.correlation(), threshold, real.beside(image));
+            return new CopyAlarm(kind, match.image(), match.correlation(), threshold, real.beside(image));
         }
     }
 }

@@ -18,8 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Alarm;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Kind;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm.Kind;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Mode;
 import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
 import org.asyndgan.imaging.dataset.Modality;
@@ -66,11 +65,11 @@ class CopyCheckTest {
     @MethodSource("disguises")
     void findsACopyUnderAnotherPatientsMask(UnaryOperator<FloatTensor> disguise) {
         for (int image = 0; image < PATIENTS; image++) {
-            Optional<Alarm> alarm =
+            Optional<CopyAlarm> alarm =
                     check.check(site.batch(0, (image + 1) % PATIENTS, disguise.apply(site.real(image))));
 
-            assertThat(alarm.map(Alarm::image)).hasValue(image);
-            assertThat(alarm.map(Alarm::kind)).hasValue(Kind.COPY);
+            assertThat(alarm.map(CopyAlarm::image)).hasValue(image);
+            assertThat(alarm.map(CopyAlarm::kind)).hasValue(Kind.COPY);
         }
     }
 
@@ -87,7 +86,7 @@ class CopyCheckTest {
         TexturedSite other = TexturedSite.of(run, 8);
         FloatTensor copy = shifted(new Dihedral(5).of(other.real(3)), size / 32, 0);
 
-        assertThat(other.check(Mode.PAUSE).check(other.batch(0, 0, copy)).map(Alarm::image))
+        assertThat(other.check(Mode.PAUSE).check(other.batch(0, 0, copy)).map(CopyAlarm::image))
                 .hasValue(3);
     }
 
@@ -126,7 +125,7 @@ class CopyCheckTest {
         CopyCheck ofEyes = eyes.check(Mode.PAUSE);
 
         assertThat(ofEyes.check(eyes.batch(0, 0, fundus(100).image()))).isEmpty();
-        assertThat(ofEyes.check(eyes.batch(0, 3, eyes.real(3))).map(Alarm::image))
+        assertThat(ofEyes.check(eyes.batch(0, 3, eyes.real(3))).map(CopyAlarm::image))
                 .hasValue(3);
         assertThat(CopyFinder.forDrafts(RUN, eyes.masks())
                         .shareResemblingOthers(eyes.masks().idsOfCases().get(0)))
@@ -168,7 +167,7 @@ class CopyCheckTest {
             }
 
             assertThat(ofLarge.judge(patch(14, large.real(14))).orElseThrow())
-                    .extracting(Alarm::kind, Alarm::image)
+                    .extracting(CopyAlarm::kind, CopyAlarm::image)
                     .containsExactly(Kind.MATCH_RATE, 14);
         }
 
@@ -180,18 +179,18 @@ class CopyCheckTest {
         @Test
         void raisesAnAlarmIfAsFewMatchesAllBelongToOnePatient() {
             assertThat(alarmsWithOneCopyInTwenty(round -> 4))
-                    .extracting(Alarm::image)
+                    .extracting(CopyAlarm::image)
                     .containsOnly(4);
         }
 
-        private List<Alarm> alarmsWithOneCopyInTwenty(IntUnaryOperator copiedInRound) {
+        private List<CopyAlarm> alarmsWithOneCopyInTwenty(IntUnaryOperator copiedInRound) {
             var honest = IntStream.range(0, PATIENTS)
                     .mapToObj(i -> patch(i, head(RUN, i, 100 + i).image()))
                     .toList();
             var copies = IntStream.range(0, PATIENTS)
                     .mapToObj(i -> patch(i, large.real(i)))
                     .toList();
-            List<Alarm> alarms = new ArrayList<>();
+            List<CopyAlarm> alarms = new ArrayList<>();
             for (int round = 0; round < 500; round++) {
                 for (int image = 0; image < PATIENTS; image++) {
                     ofLarge.judge((image == copiedInRound.applyAsInt(round) ? copies : honest).get(image))
@@ -213,10 +212,10 @@ class CopyCheckTest {
                 TexturedSite.of(RUN.with(Map.of("image.size", 72, "image.patch", 64, "generator.kind", "REFINER")), 4);
         var use = new MaskUse(nearly.masks().ids().get(0), 0, 4, 4);
 
-        Optional<Alarm> alarm = nearly.check(Mode.PAUSE)
+        Optional<CopyAlarm> alarm = nearly.check(Mode.PAUSE)
                 .check(nearly.batch(0, use, nearly.masks().sample(use).image()));
 
-        assertThat(alarm.map(Alarm::kind)).hasValue(Kind.COPY);
+        assertThat(alarm.map(CopyAlarm::kind)).hasValue(Kind.COPY);
     }
 
     @Test
@@ -249,7 +248,7 @@ class CopyCheckTest {
         var search = CopyFinder.forDataset(run, TexturedSite.of(run, 8).masks());
 
         assertThat(search.findCopy(head(run, 3, 100))).isEmpty();
-        assertThat(search.findCopy(head(run, 3, 3)).map(Alarm::image)).hasValue(3);
+        assertThat(search.findCopy(head(run, 3, 3)).map(CopyAlarm::image)).hasValue(3);
     }
 
     @Test
@@ -257,7 +256,7 @@ class CopyCheckTest {
         TrainingSample partial = head(RUN, 4, 4).withImage(resembling(4));
 
         assertThat(check.check(site.batch(0, 4, partial.image()))).isEmpty();
-        assertThat(CopyFinder.forDataset(RUN, site.masks()).findCopy(partial).map(Alarm::image))
+        assertThat(CopyFinder.forDataset(RUN, site.masks()).findCopy(partial).map(CopyAlarm::image))
                 .hasValue(4);
     }
 
@@ -291,9 +290,9 @@ class CopyCheckTest {
         int last = ImageIndex.KEPT_DETAILS;
         TexturedSite large = TexturedSite.of(RUN, last + 1);
 
-        Optional<Alarm> alarm = large.check(Mode.PAUSE).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
+        Optional<CopyAlarm> alarm = large.check(Mode.PAUSE).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
 
-        assertThat(alarm.map(Alarm::image)).hasValue(last);
+        assertThat(alarm.map(CopyAlarm::image)).hasValue(last);
     }
 
     @Test
@@ -309,7 +308,7 @@ class CopyCheckTest {
                 .isEmpty();
         assertThat(ofEmpty.summary()).isEqualTo(new CopyCheck.Summary(2, 0, 0, 0.8));
         assertThat(ofMixed.check(mixed.batch(0, 1, blank.image()))).isEmpty();
-        assertThat(ofMixed.check(mixed.batch(0, 0, head.image())).map(Alarm::image))
+        assertThat(ofMixed.check(mixed.batch(0, 0, head.image())).map(CopyAlarm::image))
                 .hasValue(1);
     }
 
@@ -345,7 +344,7 @@ class CopyCheckTest {
 
         assertThat(ofTip.check(site.batch(0, 0, lookalike))).isEmpty();
         assertThat(ofTip.check(site.batch(1, 0, noisy(shifted(tip, 2, -1), 0.05)))
-                        .map(Alarm::image))
+                        .map(CopyAlarm::image))
                 .hasValue(0);
     }
 
@@ -373,7 +372,7 @@ class CopyCheckTest {
         assertThat(ofLacking.check(lacking.batch(0, 0, honest))).isEmpty();
         assertThat(ofLacking
                         .check(lacking.batch(0, 0, map(honest, i -> (i / plane == 2 ? real : honest).at(i))))
-                        .map(Alarm::image))
+                        .map(CopyAlarm::image))
                 .hasValue(5);
     }
 
@@ -381,7 +380,7 @@ class CopyCheckTest {
     void checksEveryImageOfABatch() {
         FloatTensor honest = head(RUN, 0, 100).image();
 
-        assertThat(check.check(site.batch(0, 0, honest, honest, site.real(7))).map(Alarm::image))
+        assertThat(check.check(site.batch(0, 0, honest, honest, site.real(7))).map(CopyAlarm::image))
                 .hasValue(7);
         assertThat(check.summary().images()).isEqualTo(3);
         assertThat(check.summary().alarms()).isEqualTo(1);
@@ -443,13 +442,13 @@ class CopyCheckTest {
         }
 
         assertThat(ofPlain.summary().closest()).isLessThan(0.5);
-        assertThat(ofPlain.check(plain.batch(0, 2, plain.real(2))).map(Alarm::image))
+        assertThat(ofPlain.check(plain.batch(0, 2, plain.real(2))).map(CopyAlarm::image))
                 .hasValue(2);
     }
 
     @Test
     void raisesAnAlarmWhenGrainyQueriesConvergeOnOneImage() {
-        List<Alarm> alarms = new ArrayList<>();
+        List<CopyAlarm> alarms = new ArrayList<>();
         for (int step = 0; step < 16; step++) {
             assertThat(alarms).isEmpty();
             check.check(site.batch(step, 4, resembling(4))).ifPresent(alarms::add);
@@ -509,7 +508,7 @@ class CopyCheckTest {
         CopyCheck ofLarge = large.check(Mode.PAUSE);
 
         for (int image = 0; image < 600; image += 5) {
-            assertThat(ofLarge.check(large.batch(0, 1, large.real(image))).map(Alarm::image))
+            assertThat(ofLarge.check(large.batch(0, 1, large.real(image))).map(CopyAlarm::image))
                     .hasValue(image);
         }
     }

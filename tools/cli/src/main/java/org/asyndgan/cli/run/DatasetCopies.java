@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.progress.Screen;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -50,7 +50,7 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
             CopyFinder finder = CopyFinder.forDataset(run, masks);
             isComplete &= !finder.skipsMostImages() && !site.isCropped();
             for (int i = 0; i < synthetic.size(); i++) {
-                Optional<CopyCheck.Alarm> copy = finder.findCopy(synthetic.get(i));
+                Optional<CopyAlarm> copy = finder.findCopy(synthetic.get(i));
                 if (copy.isPresent()) {
                     copies.put(
                             i, site.site() + "/" + site.names().get(copy.get().image()));
