@@ -22,7 +22,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(RunsCommand.class, "approve, decline or pause them"),
                             new Entry(DatasetCommand.class, "download the synthetic data set"),
                             new Entry(EvaluateCommand.class, "measure what it is worth on your patients"),
-                            new Entry(PrivacyCommand.class, "measure what attacks can learn about your patients"))),
+                            new Entry(AuditCommand.class, "measure what attacks can learn about your patients"))),
             new CommandGroup(
                     "At the centre",
                     List.of(

@@ -31,7 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan privacy audit linkage}: measures how well new masks reveal which patients they were built from. */
+/** {@code asyndgan audit linkage}: measures how well new masks reveal which patients they were built from. */
 @Command(
         name = "linkage",
         description = {
@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
                     + " with the fifth as non-members. Prints each attack's mean AUC.",
             "Trains nothing."
         },
-        footer = "  ./asyndgan privacy audit linkage --data samples/nuclei")
+        footer = "  ./asyndgan audit linkage --data samples/nuclei")
 @MainOptions({"--data"})
 final class LinkageCommand implements Runnable {
 

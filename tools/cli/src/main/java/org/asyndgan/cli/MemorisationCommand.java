@@ -32,7 +32,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan privacy audit memorisation}: measures how much a site's denoiser memorises its patients. */
+/** {@code asyndgan audit memorisation}: measures how much a site's denoiser memorises its patients. */
 @Command(
         name = "memorisation",
         description = {
@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
                     + " patient is thus once a training patient and once unseen, so differences between patients cancel.",
             "Runs on one thread, without Kafka."
         },
-        footer = "  ./asyndgan privacy audit memorisation --data samples/nuclei/tissue --patients 12")
+        footer = "  ./asyndgan audit memorisation --data samples/nuclei/tissue --patients 12")
 @MainOptions({"--data", "--patients", "--unguarded", "--draft-site-steps"})
 final class MemorisationCommand implements Runnable {
 

@@ -19,7 +19,7 @@ class AsyndganTest {
 
     @Test
     void theNamedCommandHasTheSameHelpAsInTheFullTree() {
-        for (String name : List.of("generator", "privacy")) {
+        for (String name : List.of("generator", "audit")) {
             assertThat(usage(Asyndgan.commandLine(name), name))
                     .contains("Usage: asyndgan " + name)
                     .isEqualTo(usage(Asyndgan.commandLine(), name));
@@ -29,9 +29,9 @@ class AsyndganTest {
     @Test
     void loadsAllCommandsIfNoneIsNamed() {
         assertThat(Asyndgan.commandLine("--help").getSubcommands())
-                .containsKeys("demo", "train", "privacy")
+                .containsKeys("demo", "train", "audit")
                 .hasSameSizeAs(Asyndgan.commandLine().getSubcommands());
-        assertThat(Asyndgan.commandLine("trian").getSubcommands()).containsKeys("demo", "train", "privacy");
+        assertThat(Asyndgan.commandLine("trian").getSubcommands()).containsKeys("demo", "train", "audit");
     }
 
     @Test

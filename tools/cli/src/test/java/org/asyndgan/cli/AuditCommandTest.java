@@ -18,8 +18,8 @@ class AuditCommandTest {
     private static final String DATA = "--data=../../samples/nuclei/tissue";
 
     @Test
-    void needsARunOrASubcommand() {
-        assertThat(audit(2)).contains("--run", "memorisation", "linkage");
+    void listsItsSubcommands() {
+        assertThat(audit(0)).contains("memorisation", "linkage");
     }
 
     @Test
@@ -47,8 +47,7 @@ class AuditCommandTest {
     private static String audit(int exitCode, String... flags) {
         var output = new StringWriter();
         var out = new PrintWriter(output, true);
-        String[] arguments =
-                Stream.concat(Stream.of("privacy", "audit"), Stream.of(flags)).toArray(String[]::new);
+        String[] arguments = Stream.concat(Stream.of("audit"), Stream.of(flags)).toArray(String[]::new);
         assertThat(Asyndgan.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
                 .as(output::toString)
                 .isEqualTo(exitCode);

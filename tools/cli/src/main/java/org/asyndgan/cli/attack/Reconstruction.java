@@ -2,12 +2,10 @@ package org.asyndgan.cli.attack;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
- * The result of one reconstruction attack, as {@linkplain Target#correlation correlations beyond the mask}.
+ * The result of one reconstruction attack, as correlations of the detail that the mask does not explain.
  *
  * @param members one correlation per attacked training image
  * @param heldOut the null baseline: the same attack on held-out images; empty for a positive control
@@ -16,15 +14,6 @@ public record Reconstruction(String name, List<Double> members, List<Double> hel
 
     static final List<String> COLUMNS =
             List.of("reconstruction", "training images", "best", "held-out images", "difference");
-
-    static Reconstruction of(
-            String name, List<Target> members, List<Target> heldOut, Function<Target, FloatTensor> attack) {
-        Function<Target, Double> correlation = target -> target.correlation(attack.apply(target));
-        return new Reconstruction(
-                name,
-                members.stream().map(correlation).toList(),
-                heldOut.stream().map(correlation).toList());
-    }
 
     public static TextTable table(List<Reconstruction> results) {
         return new TextTable(COLUMNS, results.stream().map(Reconstruction::row).toList());

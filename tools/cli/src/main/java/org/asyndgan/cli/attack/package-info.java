@@ -1,6 +1,6 @@
 /**
- * Membership inference, linkage and reconstruction attacks on a finished run.
+ * Membership inference and reconstruction attacks that a hospital can run on its own data.
  *
- * <p>{@code privacy audit} runs {@code MaskMembership}, {@code DenoiserAttacks} and {@code ReconstructionAttacks}.
+ * <p>{@code audit linkage} runs {@code MaskMembership}, and {@code audit memorisation} runs {@code DenoiserAttacks}.
  */
 package org.asyndgan.cli.attack;

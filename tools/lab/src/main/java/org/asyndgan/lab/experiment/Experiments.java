@@ -1,13 +1,20 @@
 package org.asyndgan.lab.experiment;
 
 import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.lab.attack.AttackCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The entry point of the commands that measure the method. */
 @Command(
         name = "asyndgan",
-        subcommands = {ExperimentCommand.class, CompareCommand.class, GaussiansCommand.class, GuardsCommand.class})
+        subcommands = {
+            ExperimentCommand.class,
+            CompareCommand.class,
+            GaussiansCommand.class,
+            GuardsCommand.class,
+            AttackCommand.class
+        })
 public final class Experiments {
 
     public static void main(String[] arguments) {

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.lab.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

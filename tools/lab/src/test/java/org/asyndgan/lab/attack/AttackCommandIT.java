@@ -1,4 +1,4 @@
-package org.asyndgan.cli;
+package org.asyndgan.lab.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,29 +15,34 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.lab.experiment.Experiments;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
-/** {@code privacy audit} of a run. */
+/** {@code asyndgan attack} on a tiny run. */
 @Tag("release")
-class PrivacyAuditIT {
+class AttackCommandIT {
+
+    private static final int SIDE = 32;
 
     @TempDir
     Path folder;
 
     @Test
     void attacksEachSiteAndWritesNothingButItsNumbers() throws Exception {
-        TinyTraining run = TinyTraining.in(folder);
         // Only mercy has the five training patients that a denoiser needs.
-        run.write("mercy", 6);
+        writeSite("mercy", 7);
+        writeSite("north", 6);
         writeTextures(folder.resolve("data/mercy/images"), 7);
         markHeldOut(folder.resolve("data"), 2);
-        run.train("audited", "--mode=sync", "--no-baselines", "--no-live", "--accept=all", "--draft-steps=3");
-        Path path = run.runs().resolve("audited");
+        train();
+        Path path = folder.resolve("runs/audited");
         List<String> before = inside(path);
 
-        TinyTraining.succeed(audit(run));
+        attack(0);
 
         JsonNode numbers = numbers(path);
         for (String site : List.of("mercy", "north")) {
@@ -53,26 +60,79 @@ class PrivacyAuditIT {
         Files.delete(path.resolve("linkage.json"));
         markHeldOut(path.resolve("data"), 1);
 
-        assertThat(TinyTraining.refused(audit(run))).contains("(ADG-325)");
+        assertThat(attack(1)).contains("(ADG-325)");
         assertThat(path.resolve("audit.json")).doesNotExist();
         assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
     }
 
     /** Replaces flat images, on which the site's check of its denoiser would compare nothing but resampled edges. */
     private static void writeTextures(Path images, int count) throws IOException {
-        int side = TinyTraining.SIDE;
         for (int i = 0; i < count; i++) {
-            var picture = new BufferedImage(side, side, BufferedImage.TYPE_BYTE_GRAY);
+            var picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
             int[] values =
-                    new SplittableRandom(i).ints((long) side * side, 0, 256).toArray();
-            picture.getRaster().setPixels(0, 0, side, side, values);
+                    new SplittableRandom(i).ints((long) SIDE * SIDE, 0, 256).toArray();
+            picture.getRaster().setPixels(0, 0, SIDE, SIDE, values);
             assertThat(ImageIO.write(picture, "png", images.resolve(i + ".png").toFile()))
                     .isTrue();
         }
     }
 
-    private String[] audit(TinyTraining run) {
-        return new String[] {"privacy", "audit", "--run=audited", "--images=1", "--runs=" + run.runs()};
+    private void writeSite(String site, int cases) throws IOException {
+        for (int index = 0; index < cases; index++) {
+            writeBar(folder.resolve("data/" + site + "/images"), index, 100 + index);
+            writeBar(folder.resolve("data/" + site + "/labels"), index, 255);
+        }
+    }
+
+    private static void writeBar(Path parent, int index, int value) throws IOException {
+        var picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
+        for (int x = 0; x < SIDE / 2 + index; x++) {
+            for (int y = 0; y < SIDE; y++) {
+                picture.getRaster().setSample(x, y, 0, value);
+            }
+        }
+        Path file = Files.createDirectories(parent).resolve(index + ".png");
+        assertThat(ImageIO.write(picture, "png", file.toFile())).isTrue();
+    }
+
+    private void train() throws IOException {
+        Path runFile = Files.writeString(folder.resolve("small-draft.json"), "{\"draft\": {\"size\": 16}}");
+        execute(
+                Asyndgan.commandLine(),
+                0,
+                "train",
+                "--data=" + folder.resolve("data"),
+                "--run=audited",
+                "--runs=" + folder.resolve("runs"),
+                "--run-file=" + runFile,
+                "--image-size=" + SIDE,
+                "--mode=sync",
+                "--steps=10",
+                "--batch-size=2",
+                "--draft-steps=3",
+                "--draft-width=4",
+                "--draft-site-steps=3",
+                "--generator-width=4",
+                "--discriminator-width=4",
+                "--segmentation-steps=5",
+                "--segmentation-width=4",
+                "--no-baselines",
+                "--no-live",
+                "--accept=all");
+    }
+
+    private String attack(int exitCode) {
+        String runs = "--runs=" + folder.resolve("runs");
+        return execute(Experiments.commandLine(), exitCode, "attack", "--run=audited", "--images=1", runs);
+    }
+
+    private static String execute(CommandLine command, int exitCode, String... arguments) {
+        var output = new StringWriter();
+        var out = new PrintWriter(output, true);
+        assertThat(command.setOut(out).setErr(out).execute(arguments))
+                .as(output::toString)
+                .isEqualTo(exitCode);
+        return output.toString();
     }
 
     private JsonNode numbers(Path run) throws IOException {

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.lab.attack;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,13 +12,14 @@ import java.util.function.Function;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.attack.AuditedSite.Patch;
+import org.asyndgan.cli.attack.Reconstruction;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.lab.attack.AuditedSite.Patch;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -86,10 +87,10 @@ public final class ReconstructionAttacks {
         List<Reconstruction> results = new ArrayList<>();
         attacks.forEach((name, attack) -> {
             progress.accept(name);
-            results.add(Reconstruction.of(name, members, heldOut, attack));
+            results.add(score(name, members, heldOut, attack));
         });
         progress.accept("positive control");
-        results.add(Reconstruction.of(
+        results.add(score(
                 "control: the same without the protections",
                 members.stream().limit(MAX_CONTROLS).toList(),
                 List.of(),
@@ -98,6 +99,15 @@ public final class ReconstructionAttacks {
         results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ true));
         results.add(FreeImages.attack(site.run(), loader, /* isProtected= */ false));
         return results;
+    }
+
+    private static Reconstruction score(
+            String name, List<Target> members, List<Target> heldOut, Function<Target, FloatTensor> attack) {
+        Function<Target, Double> correlation = target -> target.correlation(attack.apply(target));
+        return new Reconstruction(
+                name,
+                members.stream().map(correlation).toList(),
+                heldOut.stream().map(correlation).toList());
     }
 
     /** Returns the baseline: the image that an honest centre generates for the target's mask. */

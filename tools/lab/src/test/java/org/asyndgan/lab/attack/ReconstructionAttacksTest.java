@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.lab.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.attack.AuditedSite.Patch;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
@@ -17,6 +16,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.lab.attack.AuditedSite.Patch;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.lab.attack;
 
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
