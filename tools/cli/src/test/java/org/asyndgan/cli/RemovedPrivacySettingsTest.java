@@ -3,9 +3,9 @@ package org.asyndgan.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,11 +130,18 @@ class RemovedPrivacySettingsTest {
         return arguments;
     }
 
+    /** A worker reports to standard error, and not to the command line's writer. */
     private void assertRefused(List<String> arguments) {
-        StringWriter error = new StringWriter();
-        int code =
-                Asyndgan.commandLine().setErr(new PrintWriter(error, true)).execute(arguments.toArray(String[]::new));
-        assertRefusal(code, arguments + ": " + error);
+        PrintStream console = System.err;
+        var error = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(error, true, UTF_8));
+        try {
+            String[] words = arguments.toArray(String[]::new);
+            int code = Asyndgan.commandLine(words).execute(words);
+            assertRefusal(code, arguments + ": " + error.toString(UTF_8));
+        } finally {
+            System.setErr(console);
+        }
     }
 
     private void assertRefusal(int code, String output) {

@@ -79,7 +79,7 @@ class RunFlagsTest {
     void refusesAnUnknownPresetAndAMissingFile() {
         assertThatThrownBy(parse("--preset=papers")::settings)
                 .hasMessage(
-                        "There is no preset 'papers'; choose one of quick, default, large, paper, paper-brain, paper-nuclei, private");
+                        "There is no preset 'papers'; choose one of quick, default, large, paper, paper-brain, paper-nuclei");
         assertThatThrownBy(parse("--run-file=nowhere.json")::settings)
                 .hasMessageStartingWith("--run-file nowhere.json cannot be read: ");
     }
