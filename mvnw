@@ -145,9 +145,24 @@ distributionUrlNameMain="${distributionUrlNameMain%-bin}"
 MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME}/.m2}"
 MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_string "$distributionUrl")"
 
+# Added to Apache's script: compiles .mvn/extension, which lets a build survive dropped connections and interruptions.
+compile_extension() {
+  sources="$scriptDir/.mvn/extension"
+  extension="$scriptDir/.mvn/target/extension"
+  if [ ! -f "$extension/compiled" ] || [ -n "$(find "$sources" -newer "$extension/compiled")" ]; then
+    mkdir -p "$extension"
+    find "$sources" -name '*.java' -exec "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 \
+      --release 17 -proc:none -cp "$MAVEN_HOME/lib/*" -d "$extension" {} + ||
+      die "The build needs the compiler of a JDK 17 or later, and a JRE has none. Install a JDK, or set JAVA_HOME to one."
+    cp -R "$sources/META-INF" "$extension"
+    touch "$extension/compiled"
+  fi
+}
+
 exec_maven() {
+  compile_extension
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
-  exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
+  exec "$MAVEN_HOME/bin/$MVN_CMD" "-Dmaven.ext.class.path=$extension" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }
 
 if [ -d "$MAVEN_HOME" ]; then
@@ -161,14 +176,15 @@ case "${distributionUrl-}" in
 esac
 
 # prepare tmp dir
-if TMP_DOWNLOAD_DIR="$(mktemp -d)" && [ -d "$TMP_DOWNLOAD_DIR" ]; then
+# Changed from Apache's script: it is beside MAVEN_HOME, so that the final move cannot be interrupted halfway.
+mkdir -p -- "${MAVEN_HOME%/*}"
+if TMP_DOWNLOAD_DIR="$(mktemp -d "$MAVEN_HOME.XXXXXX")" && [ -d "$TMP_DOWNLOAD_DIR" ]; then
   clean() { rm -rf -- "$TMP_DOWNLOAD_DIR"; }
-  trap clean HUP INT TERM EXIT
+  trap clean EXIT
+  trap 'exit 1' HUP INT TERM
 else
   die "cannot create temp dir"
 fi
-
-mkdir -p -- "${MAVEN_HOME%/*}"
 
 # Download and Install Apache Maven
 verbose "Couldn't find MAVEN_HOME, downloading and installing it ..."
@@ -176,7 +192,7 @@ verbose "Downloading from: $distributionUrl"
 verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 
 # verbose opt
-__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent __MVNW_QUIET_UNZIP=-q
+__MVNW_QUIET_WGET=--no-verbose __MVNW_QUIET_CURL=-sS __MVNW_QUIET_UNZIP=-q
 [ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL='' __MVNW_QUIET_UNZIP=''
 
 # normalize http auth
@@ -185,12 +201,23 @@ case "${MVNW_PASSWORD:+has-password}" in
 has-password) [ -n "${MVNW_USERNAME-}" ] || MVNW_USERNAME='' MVNW_PASSWORD='' ;;
 esac
 
+# Added to Apache's script, as are the timeouts below.
+retry() {
+  echo "Download of $distributionUrlName" >&2
+  for pause in 0 1 2 4 8; do
+    sleep "$pause"
+    rm -f "$TMP_DOWNLOAD_DIR/$distributionUrlName"
+    ! "$@" || return 0
+  done
+  die "Could not transfer Maven from $distributionUrl. Check the connection and any proxy, or set MVNW_REPOURL to a mirror."
+}
+
 if [ -z "${MVNW_USERNAME-}" ] && command -v wget >/dev/null; then
   verbose "Found wget ... using wget"
-  wget ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} "$distributionUrl" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName" || die "wget: Failed to fetch $distributionUrl"
+  retry wget -T 60 ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} "$distributionUrl" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName"
 elif [ -z "${MVNW_USERNAME-}" ] && command -v curl >/dev/null; then
   verbose "Found curl ... using curl"
-  curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$distributionUrl" || die "curl: Failed to fetch $distributionUrl"
+  retry curl --speed-time 60 ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$distributionUrl"
 elif set_java_home; then
   verbose "Falling back to use Java to download"
   javaSource="$TMP_DOWNLOAD_DIR/Downloader.java"
@@ -205,7 +232,11 @@ elif set_java_home; then
 	  public static void main( String[] args ) throws Exception
 	  {
 	    setDefault( new Downloader() );
-	    java.nio.file.Files.copy( java.net.URI.create( args[0] ).toURL().openStream(), java.nio.file.Paths.get( args[1] ).toAbsolutePath().normalize() );
+	    Thread.setDefaultUncaughtExceptionHandler( ( thread, e ) -> System.err.println( e ) );
+	    java.net.URLConnection connection = java.net.URI.create( args[0] ).toURL().openConnection();
+	    connection.setReadTimeout( 60000 );
+	    long bytes = java.nio.file.Files.copy( connection.getInputStream(), java.nio.file.Paths.get( args[1] ).toAbsolutePath().normalize() );
+	    if ( bytes < connection.getContentLengthLong() ) throw new java.io.EOFException( "The connection was dropped" );
 	  }
 	}
 	END
@@ -213,7 +244,9 @@ elif set_java_home; then
   verbose " - Compiling Downloader.java ..."
   "$(native_path "$JAVACCMD")" "$(native_path "$javaSource")" || die "Failed to compile Downloader.java"
   verbose " - Running Downloader.java ..."
-  "$(native_path "$JAVACMD")" -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$distributionUrl" "$(native_path "$targetZip")"
+  retry "$(native_path "$JAVACMD")" -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$distributionUrl" "$(native_path "$targetZip")"
+else
+  exit 1
 fi
 
 # If specified, validate the SHA-256 sum of the Maven distribution zip file

@@ -22,14 +22,6 @@
   </dependencies>
 
   <profiles>
-    <!-- This platform has a second native build; the engine loads the best one that the CPU supports. -->
-    <profile>
-      <id>linux-x86_64</id>
-      <activation><os><name>linux</name><arch>amd64</arch></os></activation>
-      <dependencies>
-        <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId><classifier>linux-x86_64-onednn-avx512</classifier><scope>runtime</scope></dependency>
-      </dependencies>
-    </profile>
     <!-- Convolutions on an NVIDIA GPU of compute capability 3.7 to 8.9; see docs/gpu.md. With these jars,
          ND4J does not run on the CPU. -->
     <profile>

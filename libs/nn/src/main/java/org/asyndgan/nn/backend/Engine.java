@@ -100,7 +100,7 @@ public final class Engine {
         Threads.use(count);
     }
 
-    /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
+    /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx2, 2 threads}. */
     public static String describe() {
         return backend().describe();
     }

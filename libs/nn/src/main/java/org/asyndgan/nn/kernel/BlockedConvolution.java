@@ -25,7 +25,7 @@ import org.bytedeco.javacpp.PointerScope;
  */
 final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
-    private static final Layout LAYOUT = NativeLibrary.usesAvx512() ? Layout.AVX512 : Layout.AVX2;
+    private static final Layout LAYOUT = NativeLibrary.supportsAvx512() ? Layout.AVX512 : Layout.AVX2;
     private static final int BLOCK = LAYOUT.channels;
     /** The side length of a Winograd output tile. */
     private static final int TILE = 4;

@@ -27,7 +27,7 @@ public final class NativeLibrary {
 
     /**
      * System property that names a folder of unpacked native libraries, with the subfolder {@code common} and one per
-     * build, such as {@code onednn-avx512}. Missing libraries are unpacked from the jars.
+     * build, such as {@code onednn-avx2}. Missing libraries are unpacked from the jars.
      */
     private static final String NATIVE_FOLDER = "org.asyndgan.machine-code";
 
@@ -37,7 +37,7 @@ public final class NativeLibrary {
     /** A class of ND4J's CUDA build, which the Maven profile {@code cuda} adds. */
     private static final String CUDA_BACKEND = "org/nd4j/linalg/jcublas/JCublasBackend.class";
 
-    /** The best build for this machine. Cached, because finding it reads /proc/cpuinfo and every convolution needs it. */
+    /** The build on the class path. Cached, because every convolution needs it. */
     private static final String BEST_BUILD = bestBuild(NativeLibrary.class.getClassLoader());
 
     /** Set to false by nn/pom.xml in the tests' double-precision copy, because oneDNN has no 64-bit kernels. */
@@ -47,10 +47,9 @@ public final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
+    /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx2, 2 threads}. */
     public static String describe() {
-        String engine = library() + ", " + Threads.describe();
-        return engine + (Native.OPS.isOptimalRequirementsMet() ? "" : " (not the best build)");
+        return library() + ", " + Threads.describe();
     }
 
     /** Identifies what bitwise reproducibility depends on: library, build, hardware model and thread count. */
@@ -70,11 +69,6 @@ public final class NativeLibrary {
         return USE_BLOCKED_KERNEL && isLinux() && build().startsWith("onednn-");
     }
 
-    /** Whether the selected build uses AVX-512; loads no library. */
-    static boolean usesAvx512() {
-        return build().equals("onednn-avx512");
-    }
-
     private static boolean isLinux() {
         return System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux");
     }
@@ -84,7 +78,7 @@ public final class NativeLibrary {
         return Native.ON_GPU;
     }
 
-    /** The selected native build, such as {@code onednn-avx512}; {@code plain} on platforms with only one. */
+    /** The selected native build, such as {@code onednn-avx2}; {@code plain} on platforms with only one. */
     public static String build() {
         String extension = System.getProperty(EXTENSION, BEST_BUILD);
         return extension.isEmpty() ? "plain" : extension.replaceFirst("^-", "");
@@ -132,10 +126,12 @@ public final class NativeLibrary {
         if (System.getProperty("os.arch").equals("aarch64")) {
             return "";
         }
-        return supportsAvx512() ? "-onednn-avx512" : "-onednn-avx2";
+        // oneDNN generates its kernels for the processor, so they use AVX-512 in this build too.
+        return "-onednn-avx2";
     }
 
-    private static boolean supportsAvx512() {
+    /** Whether the processor has the AVX-512 instructions that oneDNN needs; loads no library. */
+    public static boolean supportsAvx512() {
         if (!isLinux()) {
             return false;
         }
@@ -176,6 +172,7 @@ public final class NativeLibrary {
         }
         isConfigured = true;
         System.getProperties().putIfAbsent("org.nd4j.log.initialization", "false");
+        System.getProperties().putIfAbsent("org.nd4j.avx.ignore", "true");
         // Arrays are closed explicitly; by default JavaCPP would limit native memory by the heap size.
         System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxBytes", "0");
         System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxPhysicalBytes", "0");

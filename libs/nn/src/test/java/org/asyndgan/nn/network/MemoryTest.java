@@ -3,7 +3,6 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Map;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorKind;
@@ -33,8 +32,8 @@ class MemoryTest {
 
         assertThat(estimate.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
         // On Linux, oneDNN has its own x, ∂L/∂x and y, padded to a block: 40 + 18 + 10 and 16 + 9 + 4 pixels.
-        int block = Map.of("onednn-avx512", 16, "onednn-avx2", 8).getOrDefault(NativeLibrary.build(), 0);
-        int blocked = OS.LINUX.isCurrentOs() ? block * (2 * 68 + 29) : 0;
+        int block = NativeLibrary.supportsAvx512() ? 16 : 8;
+        int blocked = OS.LINUX.isCurrentOs() && NativeLibrary.build().equals("onednn-avx2") ? block * (2 * 68 + 29) : 0;
         assertThat(estimate.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
     }
 

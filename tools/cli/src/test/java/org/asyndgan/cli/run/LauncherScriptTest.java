@@ -105,6 +105,31 @@ class LauncherScriptTest {
 
         assertThat(root.resolve("builds")).hasContent("Building AsynDGAN");
         assertThat(root.resolve("tools/cli/target.lock")).doesNotExist();
+
+        Files.createFile(root.resolve("libs/base/target.unfinished"));
+        assertThat(builder.start().waitFor()).isZero();
+        assertThat(root.resolve("builds"))
+                .as("after an interrupted build")
+                .content()
+                .hasLineCount(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "[ERROR] Could not transfer artifact a: Connection reset,        Check the connection",
+        "[ERROR] Could not transfer artifact a: No space left on device, the disk is full",
+        "[ERROR] Could not transfer artifact a: PKIX path building,      does not trust",
+        "javac: not found,                                               The build failed."
+    })
+    void showsTheProgressAndTheCauseOfAFailedBuild(String error, String advice) throws Exception {
+        program(clone.resolve("mvnw"), "echo '[INFO] Download of a.jar: 1.0 MB'; echo '" + error + "'; exit 1");
+
+        Process build = new ProcessBuilder("bash", clone.resolve("infra/build").toString(), "cli").start();
+
+        assertThat(build.getErrorStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("\nDownload of a.jar: 1.0 MB", error, advice);
+        assertThat(build.waitFor()).isOne();
     }
 
     @Test
