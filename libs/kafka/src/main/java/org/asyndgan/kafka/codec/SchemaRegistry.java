@@ -8,9 +8,9 @@ import io.confluent.kafka.schemaregistry.avro.AvroSchemaUtils;
 import io.confluent.kafka.schemaregistry.client.CachedSchemaRegistryClient;
 import io.confluent.kafka.schemaregistry.client.SchemaRegistryClient;
 import io.confluent.kafka.schemaregistry.client.rest.exceptions.RestClientException;
-import java.io.ByteArrayOutputStream;
+import io.confluent.kafka.serializers.KafkaAvroSerializer;
+import io.confluent.kafka.serializers.subject.RecordNameStrategy;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,14 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.io.DecoderFactory;
-import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificDatumReader;
-import org.apache.avro.specific.SpecificDatumWriter;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.avro.util.ClassSecurityValidator;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -52,6 +51,17 @@ public final class SchemaRegistry implements AutoCloseable {
     /** The error code that Confluent's client reports when a response body is not JSON. */
     private static final int NO_JSON = 50005;
 
+    /** Only {@link #register} registers schemas, and it does so in the form of {@link #contract}. */
+    private static final Map<String, Object> SERIALIZER_SETTINGS = Map.of(
+            "auto.register.schemas",
+            false,
+            "avro.remove.java.properties",
+            true,
+            "value.subject.name.strategy",
+            RecordNameStrategy.class,
+            "rule.service.loader.enable",
+            false);
+
     /** Converts timestamps, the one logical type of our messages. */
     private static final SpecificData DATA = new EventMessage().getSpecificData();
 
@@ -65,7 +75,8 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private final RegistrySettings settings;
     private final SchemaRegistryClient client;
-    private final Map<TopicKind, Integer> ids = new ConcurrentHashMap<>();
+    private final KafkaAvroSerializer serializer;
+    private final Set<TopicKind> registered = ConcurrentHashMap.newKeySet();
 
     /** Creates a client without connecting. */
     public SchemaRegistry(RegistrySettings settings) {
@@ -79,6 +90,9 @@ public final class SchemaRegistry implements AutoCloseable {
                 CACHED_SCHEMAS,
                 List.of(new AvroSchemaProvider()),
                 properties);
+        Map<String, Object> ofSerializer = new HashMap<>(SERIALIZER_SETTINGS);
+        ofSerializer.put("schema.registry.url", settings.printedUrl());
+        this.serializer = new KafkaAvroSerializer(client, ofSerializer);
     }
 
     public void requireAnswer() {
@@ -127,7 +141,8 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** Serialises a value. Fails with ADG-105 if the schema is unregistered, ADG-122 above {@link Topic#maxBytes}. */
     public <T> byte[] write(Topic<T> topic, T value) {
-        byte[] bytes = serialise(topic.kind(), topic.encode(value));
+        requireRegistered(topic.kind());
+        byte[] bytes = serializer.serialize(topic.name(), topic.encode(value));
         if (bytes.length > topic.maxBytes()) {
             throw new TransportException(
                     ErrorCode.RECORD_TOO_LARGE,
@@ -138,21 +153,9 @@ public final class SchemaRegistry implements AutoCloseable {
         return bytes;
     }
 
-    private byte[] serialise(TopicKind kind, SpecificRecord message) {
-        var bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(
-                ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(id(kind)).array());
-        try {
-            new SpecificDatumWriter<>(kind.schema(), DATA)
-                    .write(message, EncoderFactory.get().directBinaryEncoder(bytes, null));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
-    }
-
     /**
-     * Reads a record's value, which may have been written with another version of the schema.
+     * Reads a record's value, which may have been written with another version of the schema. Confluent's deserializer is
+     * not used, because it would allocate whatever lengths a hostile record claims.
      *
      * @param value any bytes, or null
      */
@@ -199,8 +202,12 @@ public final class SchemaRegistry implements AutoCloseable {
         return new AvroSchema(AvroSchemaUtils.getSchema(new GenericData.Record(kind.schema()), false, false, true));
     }
 
-    private int id(TopicKind kind) {
-        return ids.computeIfAbsent(kind, key -> lookUp(key).orElseThrow(() -> notRegistered(key)));
+    /** Fills the client's cache, so that the serializer sends no request, whose failure it would not explain. */
+    private void requireRegistered(TopicKind kind) {
+        if (!registered.contains(kind) && lookUp(kind).isEmpty()) {
+            throw notRegistered(kind);
+        }
+        registered.add(kind);
     }
 
     private Optional<Integer> lookUp(TopicKind kind) {
