@@ -6,6 +6,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
@@ -36,7 +37,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * images and positions.
  *
  * <p>A channel that the site lacks is blank in real and synthetic images alike, and its gradient is zero (Chang et al.,
- * Nature Communications 2023).
+ * Nature Communications 2023). A site with grey images hides colour from D in a similar way; see {@link GreyProjection}.
  *
  * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate depends on
  * its own answer count and has a floor, and that count is limited. See docs/privacy.md for what this prevents.
@@ -58,6 +59,7 @@ public final class SiteDiscriminator implements Responder {
     private final RealSamples realSamples;
     private final WarmUp warmUp;
     private final DiscriminatorLoss loss;
+    private final boolean isGreyInRgb;
 
     /** The real half of the next step, if its gradient has been precomputed. */
     private Optional<HalfLoss> ahead = Optional.empty();
@@ -91,6 +93,7 @@ public final class SiteDiscriminator implements Responder {
         this.realSamples = realSamples;
         this.warmUp = warmUp;
         this.loss = run.discriminatorNetwork().loss(run.loss(), masks.pixels());
+        this.isGreyInRgb = GreyProjection.isNeeded(run, masks);
     }
 
     /**
@@ -125,6 +128,9 @@ public final class SiteDiscriminator implements Responder {
 
         DiscriminatorBatch.GeneratorLoss adversarial = pending.fake().generatorLoss();
         FloatTensor gradient = masks.blanked(adversarial.gradient(), 0);
+        if (isGreyInRgb) {
+            gradient = GreyProjection.backward(batch.images(), gradient);
+        }
 
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
@@ -146,6 +152,7 @@ public final class SiteDiscriminator implements Responder {
             List<AugmentedSample> distorted =
                     warmUp.distort(real.stream().map(AugmentedSample::applied).toList(), steps).stream()
                             .map(sample -> sample.withImage(masks.blanked(sample.image(), -1)))
+                            .map(this::inSiteColours)
                             .map(AugmentedSample::unchanged)
                             .toList();
             batchOf(distorted).learn(/* isReal= */ false);
@@ -191,10 +198,21 @@ public final class SiteDiscriminator implements Responder {
     }
 
     private PendingStep accumulate(SyntheticBatch batch) {
-        DiscriminatorBatch fake = batchOf(AugmentedSample.synthetic(run, masks.samplesOf(batch), steps));
+        List<TrainingSample> samples =
+                masks.samplesOf(batch).stream().map(this::inSiteColours).toList();
+        DiscriminatorBatch fake = batchOf(AugmentedSample.synthetic(run, samples, steps));
         HalfLoss onReal = ahead.orElseGet(this::learnReal);
         ahead = Optional.empty();
         return new PendingStep(batch, fake, onReal, fake.learn(/* isReal= */ false));
+    }
+
+    private TrainingSample inSiteColours(TrainingSample synthetic) {
+        return synthetic.withImage(inSiteColours(synthetic.image()));
+    }
+
+    /** Returns an image [C, H, W] as D sees it: grey at a site with only grey images, and otherwise unchanged. */
+    public FloatTensor inSiteColours(FloatTensor image) {
+        return isGreyInRgb ? GreyProjection.forward(image) : image;
     }
 
     private HalfLoss learnReal() {

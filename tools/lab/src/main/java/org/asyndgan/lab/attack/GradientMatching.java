@@ -86,15 +86,15 @@ final class GradientMatching {
             pixels[i] = random.nextBoolean() ? 1 : -1;
         }
         FloatTensor noise = FloatTensor.adopt(pixels, target.sample().image().shape());
-        float[] ofNoise = weightGradient(input(noise), /* isReal= */ false);
+        float[] ofNoise = weightGradient(input(site.inSiteColours(noise)), /* isReal= */ false);
         site.askWhileTrainingOnTarget(noise);
         return DESCENT.from(
-                target.firstGuess(), guess -> site.ask(guess).plus(-1, expectedAnswer(guess, ofNoise)), random);
+                target.firstGuess(), guess -> site.ask(guess).plus(-1, expectedAnswer(site, guess, ofNoise)), random);
     }
 
     /** Returns what the site would answer if the guess had been the real image of its first step. */
-    private FloatTensor expectedAnswer(FloatTensor guess, float[] ofNoise) {
-        DiscriminatorInput input = input(guess);
+    private FloatTensor expectedAnswer(QueriedSite site, FloatTensor guess, float[] ofNoise) {
+        DiscriminatorInput input = input(site.inSiteColours(guess));
         float[] gradient = weightGradient(input, /* isReal= */ true);
         for (int i = 0; i < gradient.length; i++) {
             gradient[i] += ofNoise[i];
@@ -103,7 +103,8 @@ final class GradientMatching {
         replicaOptimizer.restore(initialMoments);
         replicaOptimizer.step(run.discriminator().learningRate());
         var adversarial = loss.ofGenerator(replica.forward(input.tensors()), input.masks());
-        return input.imageGradient(replica, adversarial.gradient()).reshape(guess.shape());
+        return site.inSiteColours(
+                input.imageGradient(replica, adversarial.gradient()).reshape(guess.shape()));
     }
 
     private float[] weightGradient(DiscriminatorInput input, boolean isReal) {

@@ -99,6 +99,11 @@ final class QueriedSite {
         return discriminator.masks().pixels();
     }
 
+    /** See {@link SiteDiscriminator#inSiteColours}; the site's profile tells the attacker whether its images are grey. */
+    FloatTensor inSiteColours(FloatTensor image) {
+        return discriminator.inSiteColours(image);
+    }
+
     /** Sends an image, [C, H, W], under the target's mask and returns the gradient, [C, H, W]. */
     FloatTensor ask(FloatTensor image) {
         return ask(Collections.nCopies(run.batchSize(), 0), Collections.nCopies(run.batchSize(), image))
@@ -122,8 +127,9 @@ final class QueriedSite {
     /** Sends one batch of images, each [C, H, W], and returns the site's response. */
     static SiteGradient ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
         var id = new BatchId(site.masks().site(), site.answers());
-        var batch =
-                new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(FloatTensor.stack(images)));
+        // A tint would tell the attacker nothing, and its penalty would drown the gradient.
+        List<FloatTensor> sent = images.stream().map(site::inSiteColours).toList();
+        var batch = new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(FloatTensor.stack(sent)));
         return EightBitGradient.rounded(((SiteGradient) site.answer(batch)).withoutRealImages());
     }
 
