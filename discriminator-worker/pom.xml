@@ -8,11 +8,6 @@
   <name>AsynDGAN discriminator-worker</name>
   <description>One site, a Micronaut application</description>
 
-  <properties>
-    <!-- The remaining modules wait for this one, so its tests run in two JVMs. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
 

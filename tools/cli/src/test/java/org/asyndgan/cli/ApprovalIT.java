@@ -38,6 +38,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.runtime.setting.WorkerArguments;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import picocli.CommandLine;
 
 /** A real generator and three real sites with default approval, on a real broker. People decide with {@code asyndgan runs}. */
 @Timeout(600)
+@Tag("long")
 class ApprovalIT {
 
     private static final SiteId APPROVES = new SiteId("mercy");

@@ -23,6 +23,7 @@ class AuditCommandTest {
     }
 
     @Test
+    @Tag("long")
     void linkageAveragesEachAttackOverFiveSplits() {
         assertThat(audit(0, "linkage", DATA, "--image-size=32"))
                 .contains("as a lesion (score ")

@@ -48,16 +48,18 @@ class EvaluateCommandTest {
                         .get("scores"))
                 .extracting(uNet -> uNet.get("name").asText() + " " + uNet.get("samples"))
                 .containsExactly("asyndgan 3", "real-mercy 5", "asyndgan+real-mercy 8");
-        // Without the embedded pictures, because containsSubsequence is slow on long texts.
+        // containsSubsequence takes seconds on a text of this length.
         assertThat(Files.readString(root.resolve("out/report.html")).replaceAll("base64,[^\"]*", ""))
-                .containsSubsequence(
-                        "class=\"alarm\">The U-Nets took only 1 ",
-                        "too few test patients",
-                        "alt=\"real\"",
-                        "alt=\"synthetic\"",
-                        "no copy was found",
-                        "held out during the run",
-                        "Dice on own patients")
+                .containsPattern("(?s)"
+                        + String.join(
+                                ".*?",
+                                "class=\"alarm\">The U-Nets took only 1 ",
+                                "too few test patients",
+                                "alt=\"real\"",
+                                "alt=\"synthetic\"",
+                                "no copy was found",
+                                "held out during the run",
+                                "Dice on own patients"))
                 .doesNotContain("Dice on other sites", "helps");
         assertThat(root.resolve("out/results/image-cache")).doesNotExist();
         assertThat(root.resolve("out/results/" + SitePurge.MARKER)).exists();

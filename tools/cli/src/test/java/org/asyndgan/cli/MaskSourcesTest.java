@@ -48,6 +48,7 @@ class MaskSourcesTest {
     private RunSettings run;
 
     @Test
+    @Tag("long")
     void aTinyTumourIsAsFrequentAsInTheRealCases() throws IOException {
         write("a", 9, patient -> patient % 3 == 0 ? TUMOUR : CYST);
         write("b", 9, patient -> patient % 3 == 0 ? TUMOUR : CYST);

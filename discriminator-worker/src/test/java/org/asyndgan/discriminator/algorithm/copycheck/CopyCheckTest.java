@@ -43,8 +43,10 @@ class CopyCheckTest {
 
     private static final int PATIENTS = 20;
 
-    private final TexturedSite site = TexturedSite.of(RUN, PATIENTS);
-    private final CopyCheck check = site.check(Mode.PAUSE);
+    private static final TexturedSite SITE = TexturedSite.of(RUN, PATIENTS);
+    private static final CopyCheck CALIBRATED = SITE.check(Mode.PAUSE);
+
+    private final CopyCheck check = CALIBRATED.restarted();
 
     static Stream<Named<UnaryOperator<FloatTensor>>> disguises() {
         return Stream.of(
@@ -66,7 +68,7 @@ class CopyCheckTest {
     void findsACopyUnderAnotherPatientsMask(UnaryOperator<FloatTensor> disguise) {
         for (int image = 0; image < PATIENTS; image++) {
             Optional<CopyAlarm> alarm =
-                    check.check(site.batch(0, (image + 1) % PATIENTS, disguise.apply(site.real(image))));
+                    check.check(SITE.batch(0, (image + 1) % PATIENTS, disguise.apply(SITE.real(image))));
 
             assertThat(alarm.map(CopyAlarm::image)).hasValue(image);
             assertThat(alarm.map(CopyAlarm::kind)).hasValue(Kind.COPY);
@@ -233,12 +235,12 @@ class CopyCheckTest {
 
     @Test
     void anAlarmShowsTheRealImageBesideTheSyntheticOne() {
-        FloatTensor copy = site.real(3).times(0.5);
+        FloatTensor copy = SITE.real(3).times(0.5);
 
-        FloatTensor both = check.check(site.batch(0, 0, copy)).orElseThrow().sideBySide();
+        FloatTensor both = check.check(SITE.batch(0, 0, copy)).orElseThrow().sideBySide();
 
         assertThat(both.shape()).containsExactly(1, 64, 128);
-        assertThat(both.at(30 * 128 + 30)).isCloseTo(site.real(3).at(30 * 64 + 30), within(0.004f));
+        assertThat(both.at(30 * 128 + 30)).isCloseTo(SITE.real(3).at(30 * 64 + 30), within(0.004f));
         assertThat(both.at(30 * 128 + 64 + 30)).isEqualTo(copy.at(30 * 64 + 30));
     }
 
@@ -255,22 +257,22 @@ class CopyCheckTest {
     void reportsAPartialCopyInTheDataSetThatWouldNotPauseARun() {
         TrainingSample partial = head(RUN, 4, 4).withImage(resembling(4));
 
-        assertThat(check.check(site.batch(0, 4, partial.image()))).isEmpty();
-        assertThat(CopyFinder.forDataset(RUN, site.masks()).findCopy(partial).map(CopyAlarm::image))
+        assertThat(check.check(SITE.batch(0, 4, partial.image()))).isEmpty();
+        assertThat(CopyFinder.forDataset(RUN, SITE.masks()).findCopy(partial).map(CopyAlarm::image))
                 .hasValue(4);
     }
 
     @Test
     void letsAnAnswerToStrongNoiseComeCloserThanAFinishedDraft() {
-        FloatTensor close = mixed(site.real(4), head(RUN, 4, 104).image(), 0.37);
+        FloatTensor close = mixed(SITE.real(4), head(RUN, 4, 104).image(), 0.37);
 
         assertThat(check.check(answer(close, 0))).isEmpty();
         assertThat(check.check(answer(close, NoiseLevel.ROUNDS - 1))).isPresent();
-        assertThat(check.check(answer(site.real(4), 0))).isPresent();
+        assertThat(check.check(answer(SITE.real(4), 0))).isPresent();
     }
 
     private SyntheticBatch answer(FloatTensor image, int round) {
-        SyntheticBatch batch = site.batch(0, 4, image);
+        SyntheticBatch batch = SITE.batch(0, 4, image);
         return new SyntheticBatch(
                 batch.id(), batch.generatedBy(), batch.masks(), batch.images(), List.of(new NoiseLevel(round)));
     }
@@ -380,7 +382,7 @@ class CopyCheckTest {
     void checksEveryImageOfABatch() {
         FloatTensor honest = head(RUN, 0, 100).image();
 
-        assertThat(check.check(site.batch(0, 0, honest, honest, site.real(7))).map(CopyAlarm::image))
+        assertThat(check.check(SITE.batch(0, 0, honest, honest, SITE.real(7))).map(CopyAlarm::image))
                 .hasValue(7);
         assertThat(check.summary().images()).isEqualTo(3);
         assertThat(check.summary().alarms()).isEqualTo(1);
@@ -390,7 +392,7 @@ class CopyCheckTest {
     @Test
     void passesImagesThatOnlyFollowAPatientsMask() {
         for (int step = 0; step < 10 * PATIENTS; step++) {
-            check.check(site.batch(
+            check.check(SITE.batch(
                     step,
                     step % PATIENTS,
                     head(RUN, step % PATIENTS, 100 + step).image()));
@@ -451,7 +453,7 @@ class CopyCheckTest {
         List<CopyAlarm> alarms = new ArrayList<>();
         for (int step = 0; step < 16; step++) {
             assertThat(alarms).isEmpty();
-            check.check(site.batch(step, 4, resembling(4))).ifPresent(alarms::add);
+            check.check(SITE.batch(step, 4, resembling(4))).ifPresent(alarms::add);
         }
 
         assertThat(alarms).singleElement().satisfies(alarm -> {
@@ -459,13 +461,13 @@ class CopyCheckTest {
             assertThat(alarm.image()).isEqualTo(4);
             assertThat(alarm.correlation()).isBetween(0.5, 0.8);
         });
-        assertThat(check.check(site.batch(16, 4, resembling(4)))).isEmpty();
+        assertThat(check.check(SITE.batch(16, 4, resembling(4)))).isEmpty();
     }
 
     @Test
     void passesTheSameResemblanceIfAllMasksAreUsedEquallyOften() {
         for (int step = 0; step < 20 * PATIENTS; step++) {
-            check.check(site.batch(step, step % PATIENTS, resembling(step % PATIENTS)));
+            check.check(SITE.batch(step, step % PATIENTS, resembling(step % PATIENTS)));
         }
 
         assertThat(check.summary().alarms()).isZero();
@@ -531,7 +533,7 @@ class CopyCheckTest {
 
     /** Half a patient's texture and half another, with grain. */
     private FloatTensor resembling(int image) {
-        return noisy(mixed(site.real(image), head(RUN, image, 100 + image).image(), 0.5), 0.05);
+        return noisy(mixed(SITE.real(image), head(RUN, image, 100 + image).image(), 0.5), 0.05);
     }
 
     private static FloatTensor mixed(FloatTensor a, FloatTensor b, double shareOfB) {

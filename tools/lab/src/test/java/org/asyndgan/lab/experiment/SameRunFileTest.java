@@ -11,10 +11,12 @@ import java.util.SplittableRandom;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.lab.bench.Squares;
 import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What we measure with {@code experiment} must be the run that users get from {@code train} and {@code plan}. */
+@Tag("long")
 class SameRunFileTest {
 
     @TempDir
