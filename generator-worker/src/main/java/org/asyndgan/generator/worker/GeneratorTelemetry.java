@@ -39,7 +39,6 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SiteShare;
@@ -74,7 +73,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .gauge("asyndgan.generator.draft.loss", "loss")
             .timer("asyndgan.generator.step.duration", "millis")
             .health("step {step} of {steps}, in the draft", "the denoisers' answers");
-    private static final EventType NO_DRAFT = warn("noDraft").published();
     private static final EventType FOLDED = debug("folded")
             .counter("asyndgan.generator.folds", "site")
             .age("asyndgan.generator.site.silence", "site")
@@ -152,7 +150,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Bottleneck bottleneck = new Bottleneck();
     private Set<SiteId> awaited = Set.of();
     private String stall = "";
-    private boolean isFallbackReported;
     private long pollStartNanos;
     private long pollEndNanos;
     private long masksReportedNanos = System.nanoTime();
@@ -250,9 +247,9 @@ final class GeneratorTelemetry implements GeneratorObserver {
                     + loop.maskRefusal().get().getMessage();
         }
         if (loop.lacksDenoisers()) {
-            return "The run is stalled: its images come from a draft, but no site with a denoiser takes part any longer."
-                    + " It continues if such a site approves the run again or resumes. Otherwise stop it and start a"
-                    + " new run, which trains the paper's generator if none of its sites has a denoiser. ("
+            return "The run is stalled: its images come from a draft, but no site with a denoiser takes part."
+                    + " It continues if such a site joins, approves the run again or resumes. Otherwise stop it and start a"
+                    + " new run with --preset paper, which needs no denoiser. ("
                     + ErrorCode.RUN_STALLED + ")";
         }
         if (loop.lacksSites() && loop.isFinished()) {
@@ -297,7 +294,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
 
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
-        boolean isDraft = record.made().step() <= generator.state().draftSteps();
+        boolean isDraft = record.made().step() <= run.draftSteps();
         if (!record.folds().isEmpty()) {
             pace.tick();
             if (isDraft) {
@@ -307,7 +304,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
             }
             reportPace(record, generator);
         }
-        reportFallback(generator);
         record.members().forEach(this::changed);
         record.folds()
                 .forEach(fold -> folded(
@@ -318,21 +314,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
         record.drops().forEach(this::dropped);
         record.batches().forEach(batch -> generatedAtNanos.put(batch, System.nanoTime()));
         reportSites(generator);
-    }
-
-    /** Warns once per process if the run asks for a draft, but has begun without one. */
-    private void reportFallback(CentralGenerator generator) {
-        if (isFallbackReported || run.draftSteps() == 0 || generator.stage() != RunStage.PAPER) {
-            return;
-        }
-        isFallbackReported = true;
-        telemetry
-                .event(NO_DRAFT)
-                .with(
-                        "reason",
-                        "No site had a denoiser when the run began, so it trains the paper's generator instead"
-                                + " of a draft and a refiner. Each site's page says why it has none.")
-                .emit();
     }
 
     private void drafted(FoldRecord record, CentralGenerator generator) {

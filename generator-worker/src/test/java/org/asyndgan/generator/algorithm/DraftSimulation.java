@@ -1,6 +1,7 @@
 package org.asyndgan.generator.algorithm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 
@@ -149,8 +150,25 @@ class DraftSimulation {
     }
 
     @Test
-    void trainsThePapersGeneratorOnPatchesIfNoSiteHasADenoiser() {
-        run = run.with(Map.of("steps", 4, "draft.steps", 2, "image.size", 32, "image.patch", 16));
+    void namesTheWayOutBeforeTheMasksArriveIfNoSiteHasADenoiser() {
+        for (Site site : List.of(bright, dark)) {
+            site.hasDenoiser = false;
+            sites.add(site);
+        }
+        bright.present(Participation.JOINED);
+        restart();
+        loop.pollOnce();
+
+        dark.present(Participation.JOINED);
+
+        assertThatThrownBy(loop::pollOnce).hasMessageContainingAll("--preset paper", "ADG-313");
+        assertThat(log.journal().all()).isEmpty();
+    }
+
+    @Test
+    void trainsTheDirectGeneratorOnPatchesWithoutADenoiser() {
+        run = run.with(
+                Map.of("steps", 4, "draft.steps", 0, "generator.kind", "DIRECT", "image.size", 32, "image.patch", 16));
         bright.hasDenoiser = false;
         bright.mask = LabelMap.generate(32, 32, 2, p -> p % 3 / 2);
         start(bright);
@@ -163,7 +181,7 @@ class DraftSimulation {
         assertThat(log.of(bright.id).batches.all())
                 .allSatisfy(batch -> assertThat(batch.images().shape()).isEqualTo(run.batchShape()));
         assertThat(loop.publishSamples()).isTrue();
-        assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.TRANSPOSED);
+        assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.DIRECT);
     }
 
     @Test
@@ -175,7 +193,7 @@ class DraftSimulation {
         bright.end.present(SiteManifest.stateOnly(bright.id, "s", new Participation(ParticipationState.TRAINING, "")));
         restart();
         IntStream.range(0, 5).forEach(turn -> loop.pollOnce());
-        assertThat(generator.members()).isEmpty();
+        assertThat(generator.version().step()).isZero();
         assertThat(loop.lacksSites()).isFalse();
 
         sites.remove(bright);

@@ -9,7 +9,6 @@ import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.RunStage;
 import org.junit.jupiter.api.Test;
 
 class GeneratorMemoryTest {
@@ -20,7 +19,7 @@ class GeneratorMemoryTest {
     @Test
     void countsTheIndexOfAsManyMasksAsEachSiteMayShare() {
         // 200,000 masks, with three ints and room for four longs each.
-        RunSettings paper = RunStage.PAPER.networkSettings(SYNC);
+        RunSettings paper = SYNC.with("generator.kind", "DIRECT");
         assertThat(heap(paper, 100) - heap(paper, 1)).isEqualTo(99L * 200_000 * 44);
     }
 

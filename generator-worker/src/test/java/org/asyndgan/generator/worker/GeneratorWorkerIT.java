@@ -64,6 +64,8 @@ class GeneratorWorkerIT {
     private static final PrintStream STDERR = System.err;
     private static final String SITES = "asyndgan.generator.sites";
     private static final Map<String, Object> TINY = Map.of(
+            "generator.kind",
+            "DIRECT",
             "image.size",
             16,
             "generator.width",

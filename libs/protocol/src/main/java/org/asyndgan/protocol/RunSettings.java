@@ -82,7 +82,7 @@ public record RunSettings(
     /** The name of a class or region. */
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
-    private static final int DRAFTS_PER_MASK = 4;
+    private static final int SAMPLES_PER_MASK = 4;
 
     /** Limits of the default data set, which keep its generation to a few hours on one core. */
     private static final long MAX_DEFAULT_SAMPLES = 50_000;
@@ -236,12 +236,12 @@ public record RunSettings(
         return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
     }
 
-    /** The number of first steps that train the draft network, if any site has a denoiser; 0 with the paper's generator. */
+    /** The number of first steps that train the draft network; 0 unless the generator is the refiner. */
     public long draftSteps() {
         if (generator.kind() != GeneratorKind.REFINER) {
             return 0;
         }
-        return draft.steps() > 0 ? draft.steps() : Math.min(steps - 1, Math.max(1, steps / STEPS_PER_DRAFT_STEP));
+        return draft.steps() > 0 ? draft.steps() : Math.max(1, steps / STEPS_PER_DRAFT_STEP);
     }
 
     /** The maximum number of steps for which a site trains its denoiser; 0 in a run without a draft. */
@@ -319,7 +319,7 @@ public record RunSettings(
             return generator.samples();
         }
         long limit = Math.min(MAX_DEFAULT_SAMPLES, MAX_DEFAULT_DATASET_BYTES / bytesPerSample());
-        return Math.min(limit, masks * (generator.kind() == GeneratorKind.REFINER ? DRAFTS_PER_MASK : 1));
+        return Math.min(limit, masks * (generator.kind() == GeneratorKind.TRANSPOSED ? 1 : SAMPLES_PER_MASK));
     }
 
     /** The size of a synthetic image and its mask, at one byte per element. */
@@ -417,7 +417,7 @@ public record RunSettings(
                             "Width and height of the images in training, in pixels. An image that is not square is padded, and the padding is removed on export")
                     int size,
             @Help(
-                            "Side of the patches on which the refiner is trained, in pixels. The paper's generator is trained on whole images instead")
+                            "Side of the patches on which the generator is trained, in pixels. The kind TRANSPOSED is trained on whole images instead")
                     int patch,
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
                     List<String> channels,
@@ -535,7 +535,7 @@ public record RunSettings(
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help(
-                            "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with the paper's generator, up to 50,000 images or 8 GiB")
+                            "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with generator.kind TRANSPOSED, up to 50,000 images or 8 GiB")
                     int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks,
             @Help(

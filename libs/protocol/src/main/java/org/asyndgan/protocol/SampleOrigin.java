@@ -15,7 +15,7 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * @param withdrawals the sites that are left out by their own decision, earliest first
  * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
  * @param masks how the new masks compare with the real ones
- * @param denoisers number of sites from whose denoisers the draft was learnt; 0 if the paper's generator made the images
+ * @param denoisers number of sites from whose denoisers the draft was learnt; 0 in a run without a draft
  */
 public record SampleOrigin(
         long seed,
@@ -52,7 +52,7 @@ public record SampleOrigin(
     /** Says which generator made the images, for data cards and reports. */
     public String generator() {
         if (denoisers == 0) {
-            return "The paper's generator made the images directly from the masks, without a draft.";
+            return "The generator made the images directly from the masks, without a draft.";
         }
         return "Each image is a refined draft. The draft network learnt from the "
                 + (denoisers == 1 ? "denoiser of 1 site" : "denoisers of " + denoisers + " sites") + ".";

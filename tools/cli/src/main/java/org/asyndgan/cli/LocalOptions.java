@@ -139,14 +139,11 @@ final class LocalOptions {
                 data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
             }
             int denoisers = local.withholdsDenoisers() ? 0 : RunPlanner.denoisers(run, profile);
-            if (denoisers > 0) {
-                Warning.requireAccepted(RunPlanner.rareClasses(run, profile), warnings.accepted());
-            }
+            RunPlanner.requireDenoiser(run, denoisers);
+            Warning.requireAccepted(RunPlanner.rareClasses(run, profile), warnings.accepted());
             RunMemory memory = RunMemory.of(run, data.sites().size(), denoisers);
-            if (!isDemo || denoisers == 0) {
-                screen.note(RunPlanner.describeStages(run, denoisers));
-            }
             if (!isDemo) {
+                screen.note(RunPlanner.describeStages(run, denoisers));
                 screen.note(DataSettings.describe(run, profile));
                 screen.note("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
                         + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));

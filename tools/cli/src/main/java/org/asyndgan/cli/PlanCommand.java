@@ -69,7 +69,9 @@ public final class PlanCommand implements Callable<Integer> {
                     + " plane; omit --image-plane, or ask the sites to pass it to inspect");
         }
         RunSettings run = plan(data, found, flags, out);
-        out.println(RunPlanner.describeStages(run, RunPlanner.denoisers(run, data)));
+        int denoisers = RunPlanner.denoisers(run, data);
+        RunPlanner.requireDenoiser(run, denoisers);
+        out.println(RunPlanner.describeStages(run, denoisers));
         RunDisk.describe(run, data).forEach(out::println);
         if (found.stream().anyMatch(Warning::spoilsScores)) {
             out.println(

@@ -52,7 +52,7 @@ class RunFlagsTest {
     }
 
     @Test
-    void presetsHaveThePapersNetworksOrSmallDiscriminators() {
+    void thePresetOfAnExperimentHasThePapersNetworks() {
         RunSettings paper = parse("--preset=paper-brain").settings();
 
         assertThat(paper.generatorNetwork()).isEqualTo(GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 64, 9, 0.5));
@@ -68,10 +68,7 @@ class RunFlagsTest {
     void thePresetPaperLeavesTheSizeAndTheStepsOpen() {
         RunFlags paper = parse("--preset=paper");
 
-        assertThat(parse("--preset=paper-brain").given()).containsAllEntriesOf(paper.given());
-        assertThat(paper.given())
-                .containsKeys("generator.kind", "discriminator.kind", "learningRate")
-                .doesNotContainKeys("steps", "image.size");
+        assertThat(paper.given()).containsOnlyKeys("generator.kind");
         assertThat(paper.settings().draftSteps()).isZero();
     }
 

@@ -110,7 +110,7 @@ class SiteProfilesTest {
             labelled("0120").writeCase(site, 1);
         }
 
-        assertThat(inspect()).contains("[rare-class]", "--label-map 3=0", "--withhold-denoiser");
+        assertThat(inspect()).contains("[rare-class]", "--label-map 3=0", "--preset paper");
         assertThat(refusal(plan("a", "b"))).contains("ADG-220", "--accept rare-class");
         assertThat(inspect("--label-map=3=0")).doesNotContain("rare-class");
         succeed(plan("a", "b", "--accept=rare-class"));

@@ -56,7 +56,7 @@ final class FilledRun {
                         40,
                         CopyCheckStatus.OFF,
                         40,
-                        /* hasDenoiser= */ false))
+                        /* hasDenoiser= */ true))
                 .toList();
         record(0, List.of(), joined, 0);
         joined.forEach(change ->
@@ -106,7 +106,7 @@ final class FilledRun {
                         40,
                         CopyCheckStatus.OFF,
                         40,
-                        /* hasDenoiser= */ false)),
+                        /* hasDenoiser= */ true)),
                 step);
         event("generator", step, "member, site " + site + ", status left", EventData.NONE);
     }

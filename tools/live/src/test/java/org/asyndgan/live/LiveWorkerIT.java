@@ -112,7 +112,7 @@ class LiveWorkerIT {
                                     40,
                                     CopyCheckStatus.OFF,
                                     40,
-                                    /* hasDenoiser= */ false))),
+                                    /* hasDenoiser= */ true))),
                     List.of());
             generator.commit(
                     record(FIRST, List.of(new FoldRecord.Fold(new BatchId(MERCY, 0), 0, 0, 1, 0, 1)), List.of()),

@@ -132,8 +132,7 @@ class DenoiserTrainingTest {
     void needsFivePatientsAndARunWithADraft() {
         assertThat(plan(RUN, patients(5)).obstacle()).isEmpty();
         assertThat(plan(RUN, patients(4)).obstacle()).hasValue(DenoiserVerdict.TOO_FEW_PATIENTS);
-        assertThat(plan(RUN.with(Map.of("steps", 1, "draft.steps", 0)), patients(5))
-                        .obstacle())
+        assertThat(plan(RUN.with("generator.kind", "DIRECT"), patients(5)).obstacle())
                 .hasValue(DenoiserVerdict.NO_DRAFT);
     }
 

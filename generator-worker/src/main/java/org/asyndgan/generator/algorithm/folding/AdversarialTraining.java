@@ -19,7 +19,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
-import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.StoredVector;
@@ -76,7 +75,6 @@ final class AdversarialTraining {
     /**
      * Starts from the network's current weights.
      *
-     * @param run the settings that describe the network
      * @param rowsOf derives a batch's inputs from its id alone, so that a pass can be recomputed at any time
      */
     AdversarialTraining(RunSettings run, Network network, Optimizer optimizer, Function<BatchId, List<Row>> rowsOf) {
@@ -125,9 +123,8 @@ final class AdversarialTraining {
         NamedTensors penalty = NamedTensors.concatRows(pass.stream()
                 .map(fold -> generated.get(fold.batch()).penalty().times(fold.weight()))
                 .toList());
-        FloatTensor gradient = FloatTensor.concatRows(pass.stream()
-                .map(fold -> generated.get(fold.batch()).padded(step.weighted(fold)))
-                .toList());
+        FloatTensor gradient =
+                FloatTensor.concatRows(pass.stream().map(step::weighted).toList());
         network.accumulateGradients(penalty.with(IMAGE, gradient));
         passes.endLast();
         batches.forEach(batch -> distance += (generated.get(batch).distance() - distance) / DISTANCE_BATCHES);
@@ -184,10 +181,7 @@ final class AdversarialTraining {
             for (int i = 0; i < pass.size(); i++) {
                 Generated batch = generated.get(pass.get(i));
                 messages.add(new SyntheticBatch(
-                        pass.get(i),
-                        state.version(),
-                        batch.uses(),
-                        batch.cropped(images.rows(i * size, (i + 1) * size))));
+                        pass.get(i), state.version(), batch.uses(), images.rows(i * size, (i + 1) * size)));
             }
         }
         return messages;
@@ -207,11 +201,8 @@ final class AdversarialTraining {
             generated.put(
                     batches.get(i),
                     new Generated(
-                            rows.get(i).stream().map(Row::use).toList(),
-                            rows.get(i).stream().map(Row::sent).toList(),
-                            ofBatch.get(IMAGE).shape(),
-                            architecture.penaltyGradient(ofBatch),
-                            (float) architecture.distanceFromDraft(ofBatch)));
+                            rows.get(i).stream().map(Row::use).toList(), architecture.penaltyGradient(ofBatch), (float)
+                                    architecture.distanceFromDraft(ofBatch)));
         }
         return outputs.get(IMAGE);
     }
@@ -226,11 +217,6 @@ final class AdversarialTraining {
         passes.begin(List.of());
         network.parameters().assign(average);
         return network;
-    }
-
-    /** The settings that describe the network. */
-    RunSettings run() {
-        return run;
     }
 
     int parameterCount() {
@@ -266,44 +252,14 @@ final class AdversarialTraining {
         optimizer.restore(snapshot.adam(state.adversarialSteps()));
     }
 
-    /**
-     * One image of a batch.
-     *
-     * @param sent the part of the network's output that the site receives
-     */
-    record Row(MaskUse use, Condition condition, Crop sent) {}
+    /** One image of a batch. */
+    record Row(MaskUse use, Condition condition) {}
 
     /**
      * A batch after its forward pass.
      *
-     * @param shape of the network's images
      * @param penalty the gradient of the centre's own loss
      * @param distance of its images from their drafts
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Generated(List<MaskUse> uses, List<Crop> sent, int[] shape, NamedTensors penalty, float distance) {
-
-        FloatTensor cropped(FloatTensor images) {
-            List<FloatTensor> rows = new ArrayList<>();
-            for (int row = 0; row < sent.size(); row++) {
-                rows.add(sent.get(row).of(images.row(row)));
-            }
-            return FloatTensor.stack(rows);
-        }
-
-        /** The adjoint of {@link #cropped}: the gradient is 0 outside the part that was sent. */
-        FloatTensor padded(FloatTensor gradient) {
-            if (gradient.dim(2) == shape[2]) {
-                return gradient;
-            }
-            float[] whole = new float[Math.toIntExact(FloatTensor.elements(shape))];
-            int length = gradient.size() / sent.size();
-            for (int i = 0; i < gradient.size(); i++) {
-                int row = i / length;
-                whole[row * (whole.length / sent.size()) + sent.get(row).source(i % length, shape[2], shape[3])] =
-                        gradient.at(i);
-            }
-            return FloatTensor.adopt(whole, shape);
-        }
-    }
+    private record Generated(List<MaskUse> uses, NamedTensors penalty, float distance) {}
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.generator.algorithm.folding;
 
 import java.util.List;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.RunSettings;
@@ -17,9 +18,11 @@ import org.asyndgan.protocol.SiteId;
 final class AsyncPolicy implements FoldPolicy {
 
     private final FairScheduler scheduler;
+    private final GeneratorKind kind;
 
     AsyncPolicy(RunSettings run) {
         this.scheduler = new FairScheduler(run);
+        this.kind = run.generator().kind();
     }
 
     @Override
@@ -39,11 +42,12 @@ final class AsyncPolicy implements FoldPolicy {
 
     /**
      * Each answer of a denoiser costs the centre a full training step, and Muon moves the refiner as far for one gradient
-     * as for a sum of several. The number of steps should therefore count the answers.
+     * as for a sum of several. The number of steps should therefore count the answers. Only the paper's generator, which
+     * uses Adam, folds all that have arrived.
      */
     @Override
-    public int maxFolds(RunState state) {
-        return state.stage() == RunStage.PAPER ? Integer.MAX_VALUE : 1;
+    public int maxFolds() {
+        return kind == GeneratorKind.TRANSPOSED ? Integer.MAX_VALUE : 1;
     }
 
     @Override

@@ -55,7 +55,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  *
  * <p>The {@link RunStage} determines what a record trains. First, {@link DraftTraining} learns a coarse image of each mask
  * from the sites' denoisers. Then {@link AdversarialTraining} learns to refine that draft from their discriminators. In
- * a run without a draft, it trains the paper's generator in all steps. Not thread-safe.
+ * a run without a draft, it generates images from the masks alone, in all steps. Not thread-safe.
  */
 public final class CentralGenerator implements AutoCloseable {
 
@@ -63,9 +63,8 @@ public final class CentralGenerator implements AutoCloseable {
     private final MaskLibrary masks;
     private final Optional<NetworkFile> initialWeights;
     private final long initialChecksum;
-    private final List<Runnable> closers = new ArrayList<>();
-    private AdversarialTraining adversarial;
-    private Optional<Drafts> drafts = Optional.empty();
+    private final AdversarialTraining adversarial;
+    private final Optional<Drafts> drafts;
     private RunState state;
 
     /** Each member's style, for the current state; empty until it is needed. */
@@ -90,6 +89,7 @@ public final class CentralGenerator implements AutoCloseable {
         this.initialWeights = initialWeights;
         this.adversarial = new AdversarialTraining(run, network, optimizer, this::rowsOf);
         this.initialChecksum = adversarial.checksum();
+        this.drafts = run.draftSteps() > 0 ? Optional.of(new Drafts()) : Optional.empty();
         this.state = RunState.initial(run);
     }
 
@@ -104,7 +104,7 @@ public final class CentralGenerator implements AutoCloseable {
                 run, network, run.generatorNetwork().optimizer(network.parameters()), initialWeights);
     }
 
-    /** The run's refiner or paper's generator, initialised from its seed. The caller closes it. */
+    /** The network that the discriminators train, initialised from its seed. The caller closes it. */
     public static Network network(RunSettings run) {
         return run.generatorNetwork()
                 .open(new Seed(run.seed()).at("generator weights").value());
@@ -161,8 +161,9 @@ public final class CentralGenerator implements AutoCloseable {
         }
 
         RunState next = state.after(record);
-        if (next.stage() != stage()) {
-            transitionTo(next);
+        if (stage() == RunStage.DRAFTING && next.stage() == RunStage.ADVERSARIAL) {
+            drafts.orElseThrow().training.finish();
+            adversarial.beginAt(next.version().step());
         }
         state = next;
 
@@ -188,43 +189,6 @@ public final class CentralGenerator implements AutoCloseable {
         forgetStyles();
     }
 
-    private void transitionTo(RunState next) {
-        stage().requireTransitionTo(next.stage());
-        if (next.stage() == RunStage.REFINING) {
-            drafts.orElseThrow().training.finish();
-            adversarial.beginAt(next.version().step());
-        } else {
-            createNetworks(next);
-        }
-    }
-
-    /** Creates the networks that the first sites have chosen. Nothing has been trained or restored yet. */
-    private void createNetworks(RunState next) {
-        switch (next.stage()) {
-            case DRAFTING, REFINING -> drafts = Optional.of(new Drafts());
-            case PAPER -> replaceRefinerIfAny(next.members().size());
-            case JOINING -> {}
-        }
-    }
-
-    private void replaceRefinerIfAny(int sites) {
-        RunSettings paper = RunStage.PAPER.networkSettings(run);
-        if (paper.equals(run)) {
-            return;
-        }
-        if (initialWeights.isPresent()) {
-            throw new CodedException(
-                    ErrorCode.INITIAL_WEIGHTS_MISMATCH,
-                    "The initial weights are a refiner's, but no site has a denoiser from which to learn its draft. Start"
-                            + " a run without --initial-weights, or train both runs with --preset paper.");
-        }
-        GeneratorMemory.ofTraining(paper, sites).require();
-        Network network = network(paper);
-        closers.add(network::close);
-        adversarial = new AdversarialTraining(
-                paper, network, paper.generatorNetwork().optimizer(network.parameters()), this::rowsOf);
-    }
-
     /** A borrowed style can change with the members. A replay has no cached passes, and would use the new one. */
     private void forgetStyles() {
         styles.clear();
@@ -248,10 +212,10 @@ public final class CentralGenerator implements AutoCloseable {
         SiteId site = batch.site();
         Seed seed = new Seed(run.seed()).at("noise").at(site.slug()).at(batch.sequence());
         List<Row> rows = new ArrayList<>();
-        if (stage() == RunStage.PAPER) {
+        if (drafts.isEmpty()) {
             for (MaskUse use : masks.choose(batch, run.batchSize())) {
                 long noise = seed.at(rows.size()).value();
-                rows.add(new Row(use, GeneratorInput.ofMask(run, labels(site, use), site, noise), use.patch(run)));
+                rows.add(new Row(use, GeneratorInput.ofMask(run, masks.patch(site, use), site, noise)));
             }
             return rows;
         }
@@ -260,10 +224,9 @@ public final class CentralGenerator implements AutoCloseable {
             DraftPool.Draft draft =
                     drafts.orElseThrow().pool().choose(style(site), batch.sequence() * run.batchSize() + row);
             MaskUse use = masks.withPatch(site, draft.use(), new Seed(random.nextLong()));
-            Crop patch = use.patch(run);
             Condition condition = GeneratorInput.withDraft(
-                    run, masks.patch(site, use), draft.image(), patch, style(site), random.nextLong());
-            rows.add(new Row(use, condition, new Crop(0, 0, patch.side())));
+                    run, masks.patch(site, use), draft.image(), use.patch(run), style(site), random.nextLong());
+            rows.add(new Row(use, condition));
         }
         return rows;
     }
@@ -289,8 +252,7 @@ public final class CentralGenerator implements AutoCloseable {
 
     /** Returns a renderer with the averaged weights, which is valid until the next step. Do not close it. */
     public CaseRenderer renderer() {
-        return new CaseRenderer(
-                adversarial.run(), adversarial.averaged(), drafts.map(Drafts::sampler), NoiseSchedule.DEFAULT);
+        return new CaseRenderer(run, adversarial.averaged(), drafts.map(Drafts::sampler), NoiseSchedule.DEFAULT);
     }
 
     /** The averaged weights, with their provenance. */
@@ -413,14 +375,11 @@ public final class CentralGenerator implements AutoCloseable {
     public long restore(Snapshot<Saved> stored) {
         Snapshot<Saved> snapshot = without(erased, stored);
         Saved saved = snapshot.state();
-        if (stage() == RunStage.JOINING) {
-            createNetworks(saved.run());
-        }
         state = saved.run();
         members().forEach((site, member) -> masks.freeze(site, member.masksEnd()));
         styles.clear();
         adversarial.restore(new Snapshot<>(saved.earlierSteps(), snapshot.tensors()), state);
-        drafts.filter(own -> saved.draftOrNull() != null).ifPresent(own -> {
+        drafts.ifPresent(own -> {
             own.training.restore(saved.draftOrNull(), snapshot::tensor);
             own.isSamplerCurrent = false;
         });
@@ -439,8 +398,7 @@ public final class CentralGenerator implements AutoCloseable {
     /** Frees the networks that the generator has created itself. */
     @Override
     public void close() {
-        closers.forEach(Runnable::run);
-        closers.clear();
+        drafts.ifPresent(Drafts::close);
     }
 
     /**
@@ -482,12 +440,11 @@ public final class CentralGenerator implements AutoCloseable {
         final DraftTraining training;
         boolean isSamplerCurrent;
 
+        private final DenoisingNetwork network = DraftStyle.network(run).orElseThrow();
         private final DenoisingNetwork sampler = DraftStyle.network(run).orElseThrow();
         private final DraftPool pool = new DraftPool(run, masks, sampler);
 
         Drafts() {
-            DenoisingNetwork network = DraftStyle.network(run).orElseThrow();
-            closers.addAll(List.of(network::close, sampler::close));
             Map<String, FloatTensor> pretrained =
                     initialWeights.map(NetworkFile::draftTensors).orElse(Map.of());
             if (!pretrained.isEmpty()) {
@@ -508,6 +465,11 @@ public final class CentralGenerator implements AutoCloseable {
         DraftPool pool() {
             sampler();
             return pool;
+        }
+
+        void close() {
+            network.close();
+            sampler.close();
         }
     }
 }

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord;
@@ -105,7 +107,11 @@ public final class FoldPlanner {
         }
     }
 
-    /** Plans the next step, if any, without its checksum. The caller must apply it before any other call. */
+    /**
+     * Plans the next step, if any, without its checksum. The caller must apply it before any other call.
+     *
+     * @throws CodedException ADG-313 before the first step, if the run has a draft and no site has a denoiser
+     */
     public Optional<FoldStep> next(boolean isDeadlineOver) {
         Optional<FoldStep> step = isIdle && !isDeadlineOver ? Optional.empty() : plan(isDeadlineOver);
         isIdle = step.isEmpty();
@@ -116,8 +122,15 @@ public final class FoldPlanner {
         if (generator.isFinished()) {
             return nextRevision(Member::altersDataset);
         }
+        if (run.draftSteps() > 0 && generator.version().step() == 0 && membership.haveAllJoinedWithoutDenoiser()) {
+            throw new CodedException(
+                    ErrorCode.NO_DENOISER,
+                    "The run learns its draft from the sites' denoisers, but no site has one. A site has none if it has"
+                            + " too few patients, withholds it, or finds that it has memorised images. Start a new run"
+                            + " with --preset paper, which needs no denoiser.");
+        }
         List<MemberChange> changes = membership.changes();
-        if (generator.stage() == RunStage.JOINING && changes.size() < sitesNeededToBegin(changes)) {
+        if (generator.stage() == RunStage.JOINING && changes.size() < membership.quorum()) {
             return Optional.empty();
         }
         RunState state = generator.state().with(changes);
@@ -125,7 +138,7 @@ public final class FoldPlanner {
         long needed = sitesNeeded(isDeadlineOver);
         answers.retainJoined(state);
         List<PendingAnswers.Waiting> due = hasData && answers.sitesWithGradient() >= needed
-                ? answers.drainGradients(policy.maxFolds(state))
+                ? answers.drainGradients(policy.maxFolds())
                 : List.of();
         List<Fold> folds = folds(due, state);
         GeneratorVersion made =
@@ -146,13 +159,6 @@ public final class FoldPlanner {
         Map<BatchId, SiteGradient> gradients = new TreeMap<>();
         due.forEach(answer -> gradients.put(answer.gradient().batch(), answer.gradient()));
         return Optional.of(new FoldStep(record, gradients));
-    }
-
-    /** The first members decide whether the run has a draft, so a quorum without any denoiser waits for the others. */
-    private long sitesNeededToBegin(List<MemberChange> changes) {
-        boolean lacksDenoiser = run.draftSteps() > 0 && changes.stream().noneMatch(MemberChange::hasDenoiser);
-        return Math.max(
-                membership.quorum(), lacksDenoiser ? membership.expected().size() : 0);
     }
 
     private long sitesNeeded(boolean isDeadlineOver) {
@@ -228,9 +234,9 @@ public final class FoldPlanner {
     /** Whether the draft cannot be learnt or used, because no site with a denoiser takes part any longer. */
     public boolean lacksDenoisers() {
         return switch (generator.stage()) {
-            case DRAFTING -> membership.expected().isEmpty();
-            case REFINING -> generator.state().hasLostDraft(run.weighting());
-            case JOINING, PAPER -> false;
+            case DRAFTING -> membership.expected().isEmpty() && !membership.isAnySitePreparing();
+            case ADVERSARIAL -> generator.state().hasLostDraft(run.weighting());
+            case JOINING -> false;
         };
     }
 

@@ -29,7 +29,7 @@ sealed interface FoldPolicy permits SyncPolicy, AsyncPolicy {
     boolean needsQuorum(boolean isDeadlineOver);
 
     /** The most gradients that the next step may fold. */
-    int maxFolds(RunState state);
+    int maxFolds();
 
     /** Returns the weight, before clipping, of a gradient from a site with this share π_j. */
     double weight(double share, long staleness);

@@ -10,7 +10,6 @@ import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.runtime.checkpoint.Snapshot;
@@ -67,8 +66,7 @@ public final class GeneratorSnapshot {
     public CaseRenderer open(boolean isAveraged) {
         float distance = snapshot.tensor(AdversarialTraining.DISTANCE)[0];
         AdversarialTraining.requireNearDrafts(step(), distance, AdversarialTraining.MAX_FINAL_DISTANCE);
-        RunStage stage = snapshot.state().run().stage();
-        CaseRenderer renderer = CaseRenderer.open(stage.networkSettings(run));
+        CaseRenderer renderer = CaseRenderer.open(run);
         renderer.network().parameters().assign(snapshot.tensor(isAveraged ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
         if (snapshot.state().draftOrNull() != null) {
             renderer.draft().orElseThrow().parameters().assign(DraftTraining.averagedWeightsIn(snapshot));

@@ -181,6 +181,24 @@ final class Membership {
                         .toList();
     }
 
+    /** Whether every site that may take part has said that it has no denoiser. Their masks need not have arrived. */
+    boolean haveAllJoinedWithoutDenoiser() {
+        List<SiteId> sites = invited.stream()
+                .filter(site -> !revoked.contains(site) && stateOf(site).mayTakePart())
+                .toList();
+        return !sites.isEmpty() && sites.stream().allMatch(this::hasJoinedWithoutDenoiser);
+    }
+
+    private boolean hasJoinedWithoutDenoiser(SiteId site) {
+        return stateOf(site) == ParticipationState.JOINED
+                && manifests.containsKey(site)
+                && !manifests.get(site).hasDenoiser();
+    }
+
+    boolean isAnySitePreparing() {
+        return invited.stream().anyMatch(this::isPreparing);
+    }
+
     /** Whether a site is about to join: it awaits approval, or trains its denoiser. */
     private boolean isPreparing(SiteId site) {
         ParticipationState state = stateOf(site);

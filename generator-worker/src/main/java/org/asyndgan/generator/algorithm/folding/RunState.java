@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
@@ -30,7 +31,7 @@ import org.asyndgan.protocol.WeightsOrigin;
  * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
  * @param engine fingerprint of the engine that computes the next step; empty before the first record
- * @param draftSteps number of first steps that train the draft network; 0 in the stage {@link RunStage#PAPER}
+ * @param draftSteps number of first steps that train the draft network; 0 in a run without a draft
  * @param revision number of records that have changed members since the latest step
  */
 public record RunState(
@@ -38,7 +39,6 @@ public record RunState(
         Map<SiteId, Member> members,
         Map<SiteId, Long> positions,
         String engine,
-        RunStage stage,
         long draftSteps,
         int revision) {
 
@@ -50,14 +50,13 @@ public record RunState(
     }
 
     static RunState initial(RunSettings run) {
-        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", RunStage.JOINING, run.draftSteps(), 0);
+        return new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", run.draftSteps(), 0);
     }
 
     RunState after(FoldRecord record) {
-        RunState changed = with(record.members());
-        Map<SiteId, Member> after = new TreeMap<>(changed.members);
+        Map<SiteId, Member> after = new TreeMap<>(with(record.members()).members);
         record.folds()
-                .forEach(fold -> after.compute(fold.batch().site(), (site, member) -> member.folding(fold, stage)));
+                .forEach(fold -> after.compute(fold.batch().site(), (site, member) -> member.folding(fold, stage())));
         record.drops()
                 .forEach(drop -> after.compute(drop.batch().site(), (site, member) -> member.closing(drop.batch())));
         long step = record.made().step();
@@ -70,8 +69,7 @@ public record RunState(
                 after,
                 read,
                 record.engine().isEmpty() ? engine : record.engine(),
-                changed.stage.afterStep(step, draftSteps),
-                changed.draftSteps,
+                draftSteps,
                 record.folds().isEmpty() ? revised : 0);
     }
 
@@ -81,8 +79,11 @@ public record RunState(
             after.compute(
                     change.site(), (site, before) -> Member.after(change, Optional.ofNullable(before), version.step()));
         }
-        RunStage next = stage.afterChanges(changes, draftSteps);
-        return new RunState(version, after, positions, engine, next, next == RunStage.PAPER ? 0 : draftSteps, revision);
+        return new RunState(version, after, positions, engine, draftSteps, revision);
+    }
+
+    public RunStage stage() {
+        return members.isEmpty() ? RunStage.JOINING : RunStage.after(version.step(), draftSteps);
     }
 
     /** The number of sites whose denoisers' answers have trained the draft network. */
@@ -108,12 +109,12 @@ public record RunState(
 
     /**
      * The learning rate of the next such step. An async gradient is about as many steps late as batches are open, so with
-     * many of them the refiner's rate falls in proportion (Zhang et al. 2016). It follows their limit
+     * many of them Muon's rate falls in proportion (Zhang et al. 2016). It follows their limit
      * and not their current number, which a site could lower by stalling.
      */
     public double learningRate(RunSettings run) {
         double rate = run.rate().at(adversarialSteps(), run.steps() - draftSteps);
-        if (stage != RunStage.REFINING || run.mode() == FoldMode.SYNC) {
+        if (run.generator().kind() == GeneratorKind.TRANSPOSED || run.mode() == FoldMode.SYNC) {
             return rate;
         }
         double open = (double) run.allowedStaleness(members.size()) / RunSettings.STALENESS_PER_OPEN_BATCH;
@@ -122,7 +123,7 @@ public record RunState(
 
     /** Whether a site has a part in the current stage. That of the draft has none for a member without a denoiser. */
     public boolean isNeeded(SiteId site) {
-        return !members.containsKey(site) || stage.needsSite(members.get(site).hasDenoiser());
+        return !members.containsKey(site) || stage().needsSite(members.get(site).hasDenoiser());
     }
 
     /** Whether a site is joined and gets batches in the current stage. */
@@ -151,7 +152,7 @@ public record RunState(
 
     /** The draft uses the square roots of the shares, because a small site needs as many rounds per image as a large one. */
     private Map<SiteId, Double> inStage(Map<SiteId, Double> shares) {
-        if (stage != RunStage.DRAFTING) {
+        if (stage() != RunStage.DRAFTING) {
             return shares;
         }
         double total = shares.values().stream().mapToDouble(Math::sqrt).sum();
@@ -162,7 +163,9 @@ public record RunState(
 
     /** Whether the draft is finished, but every site that it has learnt from has withdrawn or is excluded. */
     boolean hasLostDraft(SiteWeighting weighting) {
-        return stage == RunStage.REFINING && learntByDraft(weighting).isEmpty();
+        return draftSteps > 0
+                && stage() == RunStage.ADVERSARIAL
+                && learntByDraft(weighting).isEmpty();
     }
 
     private Map<SiteId, Double> shares(SiteWeighting weighting, Predicate<SiteId> isCounted) {
@@ -215,7 +218,7 @@ public record RunState(
 
     /** What has been folded from a member in the current stage. */
     Contribution contribution(Member member) {
-        return stage == RunStage.DRAFTING ? member.draft() : member.contribution();
+        return stage() == RunStage.DRAFTING ? member.draft() : member.contribution();
     }
 
     /** Returns the planned and actual share of every site that has ever joined, in the current stage. */

@@ -31,7 +31,7 @@ record SyncPolicy(RunSettings run) implements FoldPolicy {
     }
 
     @Override
-    public int maxFolds(RunState state) {
+    public int maxFolds() {
         return Integer.MAX_VALUE;
     }
 

@@ -22,15 +22,13 @@ import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.RunStage;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 
 /**
  * Generates the whole images of a case: the draft of each slice, and then its refinement. It uses the weights that the
  * networks have at that time. Not thread-safe.
  *
- * @param run the settings that describe the networks; see {@link RunStage#networkSettings}
- * @param network the refiner, or the paper's generator if there is no draft
+ * @param network the network that the discriminators have trained
  * @param schedule with which the drafts are sampled
  */
 public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingNetwork> draft, NoiseSchedule schedule)

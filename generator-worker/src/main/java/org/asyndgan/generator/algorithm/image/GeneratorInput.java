@@ -12,13 +12,13 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
 /**
- * The input of one forward pass of the refiner, or of the paper's generator.
+ * The input of one forward pass of the network that the discriminators train.
  *
  * @param conditions one per image
  */
 public record GeneratorInput(GeneratorArchitecture architecture, List<Condition> conditions) {
 
-    /** Returns the condition of a whole image for the paper's generator, which has no draft. */
+    /** Returns the condition for a generator without a draft. */
     public static Condition ofMask(RunSettings run, LabelMap mask, SiteId site, long seed) {
         return new Condition(asRow(mask.oneHot()), codeOf(run, site), seed);
     }

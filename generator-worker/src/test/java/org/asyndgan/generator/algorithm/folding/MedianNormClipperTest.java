@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord.Status;
 import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +59,7 @@ class MedianNormClipperTest {
     }
 
     private double factor(double norm) {
-        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", RunStage.PAPER, 0, 0))
+        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0, 0))
                 .factor(norm);
     }
 }

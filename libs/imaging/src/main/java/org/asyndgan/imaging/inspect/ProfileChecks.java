@@ -235,14 +235,13 @@ public final class ProfileChecks {
         if (rare.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Warning(
-                        WarningCode.RARE_CLASS,
-                        "No site has " + PatientMinimum.COUNT + " training patients with "
-                                + AnnotationSurvey.names(data.classes(), rare)
-                                + ". A denoiser does not learn such a class, so the synthetic images would not show it. Add patients or a site that has enough,"
-                                + " merge it into another class as with --label-map " + rare.get(0)
-                                + "=0, or have all sites use --withhold-denoiser, which selects the paper's generator (plan then needs --accept rare-class)."));
+        return Optional.of(new Warning(
+                WarningCode.RARE_CLASS,
+                "No site has " + PatientMinimum.COUNT + " training patients with "
+                        + AnnotationSurvey.names(data.classes(), rare)
+                        + ". A denoiser does not learn such a class, so the synthetic images would not show it. Add patients or a site that has enough,"
+                        + " merge it into another class as with --label-map " + rare.get(0)
+                        + "=0, or use --preset paper, which has no draft."));
     }
 
     private static boolean canTeach(SiteProfile site, int value) {

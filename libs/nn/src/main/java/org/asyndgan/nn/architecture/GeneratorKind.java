@@ -6,6 +6,8 @@ import java.util.function.Function;
 public enum GeneratorKind {
     /** Refines a draft of the image: {@link Refiner}. */
     REFINER(Refiner::new),
+    /** Needs no draft: {@link DirectGenerator}. */
+    DIRECT(DirectGenerator::new),
     /** The paper's {@link ResnetGenerator}, with transposed convolutions. */
     TRANSPOSED(ResnetGenerator::new);
 

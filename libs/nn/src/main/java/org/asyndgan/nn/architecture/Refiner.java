@@ -29,7 +29,7 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
 
     private static final String DRAFT = "draft";
     private static final String MASK = "mask";
-    private static final String SITE = "site";
+    static final String SITE = "site";
     private static final String RESIDUAL = "residual";
 
     private static final int NOISE_MAPS = 4;
@@ -52,6 +52,11 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         if (seesMask()) {
             inputs = inputs.with(MASK, condition.mask().channels(1, options.classes()));
         }
+        return withSiteCode(inputs, condition);
+    }
+
+    /** Adds the input {@link #SITE}, if the run has a site code. */
+    NamedTensors withSiteCode(NamedTensors inputs, Condition condition) {
         int length = options.siteCode();
         return length == 0 ? inputs : inputs.with(SITE, condition.siteCode().times(1 / Math.sqrt(length)));
     }
@@ -63,8 +68,6 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
 
     @Override
     public void forward(Graph graph) {
-        int width = options.width();
-        int halfWidth = (width + 1) / 2;
         Value draft = graph.input(DRAFT, options.channels());
         // Doubling brings the contrast of a draft closer to that of the mask.
         Value full = draft.times(2);
@@ -74,6 +77,13 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         if (options.siteCode() > 0) {
             graph.vectorInput(SITE, options.siteCode());
         }
+        refine(graph, draft, full);
+    }
+
+    /** Declares the layers, which see {@code full} and the graph's input {@link #SITE}, and the outputs r and ŷ. */
+    void refine(Graph graph, Value draft, Value full) {
+        int width = options.width();
+        int halfWidth = (width + 1) / 2;
         Value half = full.smallConv("down.0", halfWidth, 4, 2);
         Value quarter = half.activate(LEAKY_RELU).smallConv("down.1", width, 4, 2);
         Value noise = quarter.apply(new Noise(NOISE_MAPS, options.blocks())).slice(width, width + NOISE_MAPS);

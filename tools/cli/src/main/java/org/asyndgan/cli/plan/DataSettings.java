@@ -133,7 +133,7 @@ public final class DataSettings {
             return;
         }
         int unit = requested.sizeMultiple();
-        int limit = requested.generator().kind() == GeneratorKind.REFINER ? MAX_SIZE : MAX_WHOLE_PICTURE;
+        int limit = requested.generator().kind() == GeneratorKind.TRANSPOSED ? MAX_WHOLE_PICTURE : MAX_SIZE;
         long size = image.loadSize() > 0
                 ? image.loadSize() / unit * (long) unit
                 : sizeFor(grid, image.spacing() > 0 ? image.spacing() : 1);

@@ -18,11 +18,11 @@ public enum Preset {
     DEFAULT,
     /** Larger networks and batches, and five times the steps, for a GPU. */
     LARGE,
-    /** The paper's networks and learning rates, without a draft. */
+    /** The paper's method, without a draft, on networks that are small enough for a CPU. */
     PAPER,
-    /** Adds the image size and the steps of the paper's experiment on brain tumours. */
+    /** The networks, image size and steps of the paper's experiment on brain tumours. */
     PAPER_BRAIN,
-    /** Adds the image size and the steps of the paper's experiment on nuclei. */
+    /** The networks, image size and steps of the paper's experiment on nuclei. */
     PAPER_NUCLEI;
 
     /** Returns the preset with a name such as {@code paper-brain}, or throws {@link IllegalArgumentException}. */

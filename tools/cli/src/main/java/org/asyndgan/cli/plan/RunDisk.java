@@ -48,9 +48,8 @@ public record RunDisk(long log, long free) {
     /** The bytes of all batches and gradients of a run. */
     private static long ofBatches(RunSettings run, int sites) {
         long batch = FloatTensor.elements(run.batchShape());
-        // If no site has a denoiser, the draft's steps have ordinary batches.
-        long first = Math.max(batch, FloatTensor.elements(run.draftBatchShape()));
-        long elements = run.draftSteps() * first + (run.steps() - run.draftSteps()) * batch;
+        long draftBatch = FloatTensor.elements(run.draftBatchShape());
+        long elements = run.draftSteps() * draftBatch + (run.steps() - run.draftSteps()) * batch;
         return RunPlanner.answersPerStep(run, sites) * elements * BYTES_PER_ELEMENT;
     }
 

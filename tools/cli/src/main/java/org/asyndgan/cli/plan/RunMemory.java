@@ -7,7 +7,6 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.RunStage;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 
 /**
@@ -34,7 +33,7 @@ public record RunMemory(
     public static RunMemory of(RunSettings run, int sites, int denoisers) {
         int side = run.patchSize();
         return new RunMemory(
-                GeneratorMemory.ofTraining(denoisers > 0 ? run : RunStage.PAPER.networkSettings(run), sites),
+                GeneratorMemory.ofTraining(run, sites),
                 run.discriminatorNetwork().memory(2 * run.batchSize(), side, side),
                 DenoiserPlan.memory(run),
                 SegmentationTraining.memory(run),

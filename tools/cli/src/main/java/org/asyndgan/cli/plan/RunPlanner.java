@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.imaging.dataset.Warning;
@@ -74,11 +76,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data);
         run = withDraftSize(run);
         run = withSteps(run, denoisers(run, data));
-        if (denoisers(run, data) > 0) {
+        if (run.generator().kind() != GeneratorKind.TRANSPOSED) {
             run = withFreshGradients(run, data.trainingSites());
-        } else if (preset.settings().generator().kind() == GeneratorKind.REFINER) {
-            // The paper's generator will take the refiner's place, and it computes whole images.
-            run = choose(run, "batchSize", 1);
         }
         if (run.image().size() > MAX_SIZE_OF_FULL_BATCH) {
             run = choose(run, "segmentation.batchSize", (run.segmentation().batchSize() + 1) / 2);
@@ -89,7 +88,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         return run;
     }
 
-    /** Keeps only as many batches open as suit the refiner, but one for each site. */
+    /** Keeps only as many batches open as suit Muon, but one for each site. */
     private RunSettings withFreshGradients(RunSettings run, int sites) {
         int staleness = RunSettings.STALENESS_PER_OPEN_BATCH * Math.max(sites, RunSettings.STABLE_OPEN_BATCHES);
         return run.mode() == FoldMode.ASYNC && staleness < run.allowedStaleness(sites)
@@ -121,7 +120,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** How often the discriminators see each pixel of the real images. */
     private static double discriminatorEpochs(RunSettings run, DataProfile data) {
-        long steps = run.steps() - (denoisers(run, data) > 0 ? run.draftSteps() : 0);
+        long steps = run.steps() - run.draftSteps();
         double seen = (double) steps * run.batchSize() * answersPerStep(run, data.trainingSites());
         double patchesPerImage = Math.pow((double) run.image().size() / run.patchSize(), 2);
         return seen / patchesPerImage / data.trainingImages() / run.image().views();
@@ -136,12 +135,12 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         return run.mode() == FoldMode.SYNC ? sites : 1;
     }
 
-    /** Counts the sites that have enough patients for a denoiser; 0 in a run of the paper's generator. */
+    /** Counts the sites that have enough patients for a denoiser; 0 in a run without a draft. */
     public static int denoisers(RunSettings run, DataProfile data) {
         return denoisers(run, data.sites().values(), DenoiserGuard.STANDARD);
     }
 
-    /** Counts the sites that have enough patients for this guard; 0 in a run of the paper's generator. */
+    /** Counts the sites that have enough patients for this guard; 0 in a run without a draft. */
     public static int denoisers(RunSettings run, Collection<SiteProfile> sites, DenoiserGuard guard) {
         if (run.draftSteps() == 0) {
             return 0;
@@ -158,15 +157,22 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 : ProfileChecks.rareClasses(data).stream().toList();
     }
 
+    /** Throws {@link CodedException} (ADG-313) if the run has a draft, and no denoiser to learn it from. */
+    public static void requireDenoiser(RunSettings run, int denoisers) {
+        if (run.draftSteps() > 0 && denoisers == 0) {
+            throw new CodedException(
+                    ErrorCode.NO_DENOISER,
+                    "The run learns its draft from the sites' denoisers, but no site can have one: that needs "
+                            + DenoiserGuard.STANDARD.minPatients()
+                            + " training patients at one site, without --withhold-denoiser. Use --preset paper, which"
+                            + " needs no denoiser.");
+        }
+    }
+
     /** Describes the stages of a run in one line. */
     public static String describeStages(RunSettings run, int denoisers) {
         if (run.draftSteps() == 0) {
-            return "Stages: all " + run.steps() + " steps train the paper's generator";
-        }
-        if (denoisers == 0) {
-            return "No site can have a denoiser, which needs " + DenoiserGuard.STANDARD.minPatients()
-                    + " training patients and no --withhold-denoiser, so all "
-                    + run.steps() + " steps train the paper's generator";
+            return "Stages: all " + run.steps() + " steps train the generator, without a draft";
         }
         return "Stages: up to " + run.denoiserSteps() + " steps for the denoisers at " + denoisers
                 + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of width "

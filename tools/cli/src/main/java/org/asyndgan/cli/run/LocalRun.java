@@ -183,7 +183,7 @@ public final class LocalRun {
     }
 
     private void trainGenerator(BooleanSupplier read) {
-        long draftSteps = recorder.draftSteps();
+        long draftSteps = run.draftSteps();
         if (draftSteps > 0) {
             screen.stage("The generator learns to draft an image for a mask, from the denoisers' answers");
             showSteps(read, 0, draftSteps);

@@ -23,7 +23,6 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalBroker;
-import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Shares;
@@ -77,11 +76,6 @@ final class RunRecorder {
 
     long step() {
         return watch.step();
-    }
-
-    /** The number of steps that train the draft network, which is known after the first step. */
-    long draftSteps() {
-        return watch.latest(Drafted.class).isPresent() ? run.draftSteps() : 0;
     }
 
     boolean areDenoisersBegun() {

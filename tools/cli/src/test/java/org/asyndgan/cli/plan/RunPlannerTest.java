@@ -158,7 +158,7 @@ class RunPlannerTest {
     @Test
     void sendsFourPatchesUnlessThePapersGeneratorWillComputeWholeImages() {
         assertThat(plan(Map.of()).batchSize()).isEqualTo(4);
-        assertThat(plan(Preset.PAPER, Map.of()).batchSize()).isOne();
+        assertThat(plan(Preset.PAPER, Map.of()).batchSize()).isEqualTo(4);
         assertThat(plan(Preset.PAPER_NUCLEI, Map.of()).batchSize()).isEqualTo(2);
     }
 
@@ -176,12 +176,15 @@ class RunPlannerTest {
     void keepsSixBatchesOpenForTheRefiner() {
         assertThat(plan(Map.of()).allowedStaleness(4)).isEqualTo(3 * 6);
         assertThat(plan(Map.of("maxStaleness", 60)).allowedStaleness(4)).isEqualTo(60);
-        assertThat(plan(Preset.PAPER, Map.of()).maxStaleness()).isZero();
+        assertThat(plan(Preset.PAPER, Map.of()).allowedStaleness(4)).isEqualTo(3 * 6);
+        assertThat(plan(Preset.PAPER_NUCLEI, Map.of()).maxStaleness()).isZero();
     }
 
     @Test
     void saysBeforehandIfNoSiteCanHaveADenoiser() {
-        assertThat(RunPlanner.describeStages(plan(Map.of()), 0)).startsWith("No site can have a denoiser");
+        assertThatThrownBy(() -> RunPlanner.requireDenoiser(plan(Map.of()), 0))
+                .hasMessageContainingAll("--preset paper", "ADG-313");
+        RunPlanner.requireDenoiser(plan(Preset.PAPER, Map.of()), 0);
     }
 
     @Test

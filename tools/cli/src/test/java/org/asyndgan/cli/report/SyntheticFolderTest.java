@@ -210,7 +210,7 @@ class SyntheticFolderTest {
                         "| samples | Dice | HD95, pixels |",
                         "for 400 steps",
                         "discriminators of 3 sites",
-                        "The paper's generator made the images",
+                        "The generator made the images",
                         "| this data set | 96 | 0.842 | 6.3 |",
                         "| all sites' real images | 96 | 0.880 | 6.3 |",
                         "| one site's real images | 96 | 0.811 | 6.3 |",

@@ -58,7 +58,7 @@ public final class InProcessTraining implements AutoCloseable {
     public List<TrainingSample> finish(ExperimentObserver observer) {
         for (long step = central.version().step() + 1; step <= run.steps(); step++) {
             runTo(step);
-            long draftSteps = central.state().draftSteps();
+            long draftSteps = run.draftSteps();
             if (step <= draftSteps) {
                 observer.progress("draft steps", step, draftSteps, "");
             } else {

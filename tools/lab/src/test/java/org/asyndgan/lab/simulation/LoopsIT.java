@@ -2,7 +2,6 @@ package org.asyndgan.lab.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.asyndgan.kafka.link.TestRun.MERCY;
-import static org.asyndgan.kafka.link.TestRun.SETTINGS;
 import static org.asyndgan.kafka.link.TestRun.SITES;
 import static org.asyndgan.kafka.link.TestRun.SIZE;
 import static org.asyndgan.kafka.link.TestRun.ST_MARY;
@@ -34,6 +33,7 @@ import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.TestRun;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -44,6 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real loops and networks on the real broker. The mode is sync, where one lost record would stop the whole run. */
 class LoopsIT {
+
+    /** The sites have too few patients for denoisers and for new masks. */
+    private static final RunSettings SETTINGS =
+            TestRun.SETTINGS.with(Map.of("generator.kind", "DIRECT", "generator.realMasks", true));
 
     @TempDir
     Path state;
@@ -145,9 +149,7 @@ class LoopsIT {
     }
 
     private void startGenerator() {
-        // The sites have too few patients for new masks.
-        generator = CentralGenerator.of(
-                SETTINGS.with("generator.realMasks", true), run.open(CentralGenerator.network(SETTINGS)));
+        generator = CentralGenerator.of(SETTINGS, run.open(CentralGenerator.network(SETTINGS)));
         loop = new GeneratorLoop(
                 generator, SITES, List.of(), run.generator(), snapshots("generator"), () -> 0, GeneratorObserver.NONE);
         loop.recover();

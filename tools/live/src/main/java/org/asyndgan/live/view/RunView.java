@@ -134,7 +134,7 @@ public final class RunView {
     public synchronized void record(FoldRecord record, Instant at) {
         seen(at);
         version = record.made();
-        stage = stage.afterChanges(record.members(), run.draftSteps()).afterStep(version.step(), run.draftSteps());
+        stage = RunStage.after(version.step(), run.draftSteps());
         record.members().forEach(change -> site(change.site()).changed(change, stage, at));
         record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
         record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
@@ -192,8 +192,7 @@ public final class RunView {
         return switch (stage) {
             case JOINING -> "";
             case DRAFTING -> "draft, until step " + run.draftSteps();
-            case REFINING -> "refiner";
-            case PAPER -> "the paper's generator, without a draft";
+            case ADVERSARIAL -> run.draftSteps() > 0 ? "refiner" : "generator, without a draft";
         };
     }
 

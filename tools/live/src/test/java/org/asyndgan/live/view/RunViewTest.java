@@ -418,7 +418,7 @@ class RunViewTest {
                 List.of(),
                 List.of(),
                 List.of(new FoldRecord.MemberChange(
-                        MERCY, status, 40, CopyCheckStatus.OFF, 40, /* hasDenoiser= */ false)),
+                        MERCY, status, 40, CopyCheckStatus.OFF, 40, /* hasDenoiser= */ true)),
                 List.of(),
                 Map.of(),
                 0);
@@ -458,7 +458,7 @@ class RunViewTest {
                 List.of(),
                 step == 0
                         ? List.of(new FoldRecord.MemberChange(
-                                MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, 40, /* hasDenoiser= */ false))
+                                MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, 40, /* hasDenoiser= */ true))
                         : List.of(),
                 batches,
                 Map.of(),
