@@ -234,21 +234,24 @@ final class ImageDetail {
     /** The region of each pixel of a square. Borders with a higher class and with a lower class are separate regions. */
     private static short[] regions(int[] classes, int side) {
         int[] depth = new int[classes.length];
-        Arrays.fill(depth, MAX_DEPTH);
         int[] foreign = new int[classes.length];
         int[] facesHigher = new int[classes.length];
-        for (int offset = 0; offset < 9; offset++) {
-            for (int y = 0; y < side; y++) {
-                int row = inside(y + offset / 3 - 1, side) * side;
-                for (int x = 0; x < side; x++) {
-                    int p = y * side + x;
-                    int neighbour = classes[row + inside(x + offset % 3 - 1, side)];
-                    if (neighbour != classes[p]) {
-                        foreign[p]++;
-                        facesHigher[p] |= neighbour > classes[p] ? 1 : 0;
-                        depth[p] = 0;
+        for (int y = 0; y < side; y++) {
+            int[] rows = {inside(y - 1, side) * side, y * side, inside(y + 1, side) * side};
+            for (int x = 0, p = y * side; x < side; x++, p++) {
+                int left = inside(x - 1, side);
+                int right = inside(x + 1, side);
+                int own = classes[p];
+                for (int row : rows) {
+                    int a = classes[row + left];
+                    int b = classes[row + x];
+                    int c = classes[row + right];
+                    if (a != own || b != own || c != own) {
+                        foreign[p] += (a != own ? 1 : 0) + (b != own ? 1 : 0) + (c != own ? 1 : 0);
+                        facesHigher[p] |= a > own || b > own || c > own ? 1 : 0;
                     }
                 }
+                depth[p] = foreign[p] > 0 ? 0 : MAX_DEPTH;
             }
         }
         // The two passes of the city-block distance transform.

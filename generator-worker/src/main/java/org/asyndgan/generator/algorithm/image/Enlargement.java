@@ -1,5 +1,6 @@
 package org.asyndgan.generator.algorithm.image;
 
+import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Resize;
@@ -34,15 +35,17 @@ final class Enlargement {
             float[] values, int maps, int rows, int from, int size, int first, int count) {
         float[] result = new float[maps * count * rows];
         float[] weights = new float[TAPS];
+        int[] sources = new int[TAPS];
         for (int column = 0; column < count; column++) {
             int left = Warp.cubicWeights((float) ((first + column + 0.5) * from / size - 0.5), weights);
-            for (int tap = 0; tap < TAPS; tap++) {
-                int inside = Math.max(0, Math.min(from - 1, left + tap));
-                for (int map = 0; map < maps; map++) {
-                    for (int row = 0; row < rows; row++) {
-                        result[(map * count + column) * rows + row] +=
-                                weights[tap] * values[(map * rows + row) * from + inside];
+            Arrays.setAll(sources, tap -> Math.max(0, Math.min(from - 1, left + tap)));
+            for (int map = 0; map < maps; map++) {
+                for (int row = 0; row < rows; row++) {
+                    float sum = 0;
+                    for (int tap = 0; tap < TAPS; tap++) {
+                        sum += weights[tap] * values[(map * rows + row) * from + sources[tap]];
                     }
+                    result[(map * count + column) * rows + row] = sum;
                 }
             }
         }
