@@ -1,5 +1,6 @@
 package org.asyndgan.build;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -163,6 +164,7 @@ public final class ResumingDownloads implements TransporterFactory {
                 restoreReceivedBytes();
                 try {
                     transport.get(task);
+                    refuseWebPage();
                     return;
                 } catch (IOException e) {
                     failuresInARow++;
@@ -181,6 +183,16 @@ public final class ResumingDownloads implements TransporterFactory {
                 partial.transferTo(0, Math.max(0, partial.size() - 1), target);
             }
             task.setDataFile(task.getDataFile(), /* resume= */ true);
+        }
+
+        /** Maven only warns of a wrong checksum, so it would keep a proxy's page in place of the file for good. */
+        private void refuseWebPage() throws IOException {
+            ByteBuffer start = ByteBuffer.allocate(100);
+            partial.read(start, 0);
+            if (new String(start.array(), US_ASCII).matches("(?is)\\s*<(!doctype )?html.*")) {
+                partial.truncate(0);
+                throw new IOException("a web page arrived instead, which may be the network's login page");
+            }
         }
 
         private boolean isRepositoryDown() {

@@ -3,7 +3,7 @@
 {{- $labels := dict "app.kubernetes.io/name" .Chart.Name "app.kubernetes.io/instance" $name | toJson }}
 
 {{- range concat (keys .Values) (keys (default (dict) .Values.flags)) }}
-  {{- if or (hasPrefix "privacy-" .) (eq . "ledger") }}
+  {{- if hasPrefix "privacy-" . }}
     {{- fail (printf "%s is for differential privacy, which has been removed because it gave no usable data. Read docs/privacy.md, and remove the value only if the data may be used without a formal guarantee. (ADG-426)" .) }}
   {{- end }}
 {{- end }}

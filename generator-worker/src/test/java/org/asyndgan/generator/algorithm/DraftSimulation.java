@@ -185,15 +185,30 @@ class DraftSimulation {
     }
 
     @Test
-    void aQuorumWithoutADenoiserWaitsForASiteThatStillTrainsItsOwn() {
+    void waitsInsteadOfStoppingIfTheSiteThatMayHaveADenoiserHasDeclined() {
+        dark.hasDenoiser = false;
+        sites.add(bright);
+        bright.end.present(SiteManifest.stateOnly(bright.id, "s", new Participation(ParticipationState.DECLINED, "")));
+        start(dark);
+
+        assertWaitsForADenoiser();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuorumWithoutADenoiserWaitsForASiteThatMayBringOne(boolean isTraining) {
         run = run.with("quorum", 1);
         dark.hasDenoiser = false;
         dark.join();
         sites.add(bright);
-        bright.end.present(SiteManifest.stateOnly(bright.id, "s", new Participation(ParticipationState.TRAINING, "")));
+        if (isTraining) {
+            bright.end.present(
+                    SiteManifest.stateOnly(bright.id, "s", new Participation(ParticipationState.TRAINING, "")));
+        }
         restart();
         IntStream.range(0, 5).forEach(turn -> loop.pollOnce());
         assertThat(generator.version().step()).isZero();
+        assertThat(loop.awaited()).containsExactly(bright.id);
         assertThat(loop.lacksSites()).isFalse();
 
         sites.remove(bright);

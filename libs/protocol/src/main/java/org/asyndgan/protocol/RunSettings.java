@@ -45,7 +45,7 @@ public record RunSettings(
         @Help("Random seed; does not affect the sites' secret random numbers") long seed,
         @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
         @Help("Number of generator training steps, including those of the draft") long steps,
-        @Help("Number of images in each batch that the refiner sends to a site") int batchSize,
+        @Help("Number of images in each batch for a site's discriminator") int batchSize,
         @Help("Learning rate of the generator") double learningRate,
         @Help("Adversarial loss function") AdversarialLoss loss,
         @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,
@@ -56,7 +56,7 @@ public record RunSettings(
                         "Seconds to wait for a late site before going on without it. With 0, sync mode waits for ever, and async mode at least 30 seconds")
                 double deadline,
         @Help(
-                        "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links but lowers the refiner's learning rate. 0 chooses it from the number of sites")
+                        "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links but lowers the generator's learning rate. 0 chooses it from the number of sites")
                 int maxStaleness,
         ImageSettings image,
         DraftSettings draft,

@@ -98,6 +98,10 @@ public final class InspectCommand implements Callable<Integer> {
         if (!serious.isEmpty()) {
             out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }
+        if (profile == null && run.draftSteps() > 0 && RunPlanner.denoisers(run, summary.profile()) == 0) {
+            out.println(
+                    "No site here has enough training patients for a denoiser, so a run on this data alone needs --preset paper.");
+        }
         if (!run.generator().realMasks() && summary.cases(Split.TRAIN) > 0) {
             MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(serious), out);
         }

@@ -217,6 +217,9 @@ public final class FoldPlanner {
         if (generator.isFinished()) {
             return Set.of();
         }
+        if (generator.version().step() == 0 && membership.expected().isEmpty()) {
+            return membership.aboutToJoin();
+        }
         boolean hasBegun = generator.stage() != RunStage.JOINING;
         return membership.expected().stream()
                 .filter(site -> hasBegun ? !answers.unanswered(site).isEmpty() : !membership.isReady(site))
@@ -234,7 +237,8 @@ public final class FoldPlanner {
     /** Whether the draft cannot be learnt or used, because no site with a denoiser takes part any longer. */
     public boolean lacksDenoisers() {
         return switch (generator.stage()) {
-            case DRAFTING -> membership.expected().isEmpty() && !membership.isAnySitePreparing();
+            case DRAFTING ->
+                membership.expected().isEmpty() && membership.aboutToJoin().isEmpty();
             case ADVERSARIAL -> generator.state().hasLostDraft(run.weighting());
             case JOINING -> false;
         };

@@ -181,11 +181,10 @@ final class Membership {
                         .toList();
     }
 
-    /** Whether every site that may take part has said that it has no denoiser. Their masks need not have arrived. */
+    /** Whether every invited site has said that it has no denoiser. Their masks need not have arrived. */
     boolean haveAllJoinedWithoutDenoiser() {
-        List<SiteId> sites = invited.stream()
-                .filter(site -> !revoked.contains(site) && stateOf(site).mayTakePart())
-                .toList();
+        List<SiteId> sites =
+                invited.stream().filter(site -> !revoked.contains(site)).toList();
         return !sites.isEmpty() && sites.stream().allMatch(this::hasJoinedWithoutDenoiser);
     }
 
@@ -195,8 +194,16 @@ final class Membership {
                 && !manifests.get(site).hasDenoiser();
     }
 
-    boolean isAnySitePreparing() {
-        return invited.stream().anyMatch(this::isPreparing);
+    /** The sites that are not active yet, but may soon be. After the first step, a silent site is no longer counted. */
+    Set<SiteId> aboutToJoin() {
+        Set<SiteId> sites = new TreeSet<>();
+        for (SiteId site : invited) {
+            boolean isNew = !generator.members().containsKey(site) && statusOf(site) == Status.JOINED;
+            if (isPreparing(site) || (isNew && (generator.version().step() == 0 || manifests.containsKey(site)))) {
+                sites.add(site);
+            }
+        }
+        return sites;
     }
 
     /** Whether a site is about to join: it awaits approval, or trains its denoiser. */

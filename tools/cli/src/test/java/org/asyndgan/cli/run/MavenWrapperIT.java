@@ -100,6 +100,20 @@ class MavenWrapperIT {
         assertThat(build()).contains("Could not transfer", "Connection refused").doesNotContain("BUILD SUCCESS");
     }
 
+    @Test
+    void doesNotKeepALoginPageInPlaceOfAFile() throws Exception {
+        server.createContext("/g", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("<!DOCTYPE html>Please log in".getBytes(UTF_8));
+            exchange.close();
+        });
+        assertThat(build()).contains("Could not transfer", "login page");
+
+        server.removeContext("/g");
+
+        assertThat(build()).contains("BUILD SUCCESS");
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (exchange.getRequestURI().getPath().endsWith(".sha256")) {
