@@ -54,7 +54,7 @@ class BackendsAgreeTest {
 
     static Stream<Architecture> kinds() {
         return Stream.of(
-                        Stream.of(GeneratorKind.values()).map(kind -> kind.architecture(1, 1, 1, 8, 2, 0.5)),
+                        Stream.of(GeneratorKind.values()).map(kind -> kind.architecture(2, 1, 1, 8, 2, 0.5)),
                         Stream.of(DiscriminatorKind.values()).map(kind -> kind.architecture(2, 1, 8, 2)),
                         Stream.<Architecture>of(
                                 new UNet(1, 3, 8, 2),
