@@ -99,17 +99,17 @@ public final class ExperimentCommand implements Runnable {
             screen.stage("Reading the images in " + data);
             ExperimentSettings settings = settings(planner, plane, screen);
             List<TrainingSet> sets = TrainingSet.named(trainOn, TrainingSet.all(settings.sites()));
+            int denoisers = denoisers(settings);
             if (sets.stream().anyMatch(TrainingSet::usesSynthetic)) {
-                int denoisers = denoisers(settings);
                 RunPlanner.requireDenoiser(settings.run(), denoisers);
-                screen.note(RunPlanner.describeStages(settings.run(), denoisers));
             }
-            ResultFolder folder = new ResultFolder(out);
+ResultFolder folder = new ResultFolder(out);
             Experiment experiment = new Experiment(settings, folder);
             folder.requireSettings(describe(settings));
             folder.writeText("run.json", settings.run().toJson());
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
 
+            screen.note(RunPlanner.describeStages(settings.run(), denoisers));
             List<UNetScore> scores = experiment.run(sets, screen);
             screen.stage("Done: " + out.resolve("report.html"));
             print(scores, screen);

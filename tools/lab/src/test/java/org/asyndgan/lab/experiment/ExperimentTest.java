@@ -45,8 +45,8 @@ class ExperimentTest {
     private final RecordingObserver observer = new RecordingObserver();
     private RunSettings run = RunSettings.fromJson(
             """
-            {"mode": "SYNC", "steps": 2, "image": {"size": 16}, "draft": {"width": 4},
-             "generator": {"width": 4, "blocks": 1, "dropout": 0.5},
+            {"mode": "SYNC", "steps": 2, "image": {"size": 16},
+             "generator": {"kind": "DIRECT", "width": 4, "blocks": 1, "dropout": 0.5},
              "discriminator": {"width": 4, "augmented": true},
              "segmentation": {"steps": 2, "batchSize": 2, "width": 4, "depth": 1}}
             """);

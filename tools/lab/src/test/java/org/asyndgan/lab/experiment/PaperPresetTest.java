@@ -23,7 +23,7 @@ class PaperPresetTest {
 
     private static final RunSettings RUN = Preset.PAPER
             .settings()
-            .with(Map.of("steps", 600, "draft.steps", 0, "image.patch", 32, "image.channels", Modality.RGB))
+            .with(Map.of("steps", 2000, "draft.steps", 0, "image.patch", 32, "image.channels", Modality.RGB))
             .with(Map.of("weighting", "EQUAL", "generator.samples", 40, "generator.realMasks", true));
 
     @Test
