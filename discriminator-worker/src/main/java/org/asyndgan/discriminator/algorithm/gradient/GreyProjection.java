@@ -6,7 +6,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.protocol.RunSettings;
 
 /**
- * Hides colour from the discriminator of a site that has only grey images in an RGB run.
+ * Hides colour from the discriminator of a site that has only grey images in an RGB run without a draft.
  *
  * <p>Its real images have three identical channels, so D would recognise a synthetic one by the faintest tint, and learn
  * nothing else. D therefore sees the mean g of the channels, and the generator's loss gets the mean of (ŷ − g)² added.
@@ -20,8 +20,10 @@ final class GreyProjection {
 
     private GreyProjection() {}
 
+    /** A run with a draft learns the brightness from its denoisers, and the demo scored lower with the projection. */
     static boolean isNeeded(RunSettings run, SharedMasks masks) {
         return run.isRgb()
+                && run.draftSteps() == 0
                 && masks.ids().stream()
                         .allMatch(id -> isGrey(masks.wholeSample(id).image()));
     }

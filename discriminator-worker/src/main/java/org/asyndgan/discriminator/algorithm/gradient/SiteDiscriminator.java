@@ -37,7 +37,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * images and positions.
  *
  * <p>A channel that the site lacks is blank in real and synthetic images alike, and its gradient is zero (Chang et al.,
- * Nature Communications 2023). A site with grey images hides colour from D in a similar way; see {@link GreyProjection}.
+ * Nature Communications 2023). A site with grey images may hide colour from D in a similar way; see {@link GreyProjection}.
  *
  * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate depends on
  * its own answer count and has a floor, and that count is limited. See docs/privacy.md for what this prevents.
@@ -210,7 +210,7 @@ public final class SiteDiscriminator implements Responder {
         return synthetic.withImage(inSiteColours(synthetic.image()));
     }
 
-    /** Returns an image [C, H, W] as D sees it: grey at a site with only grey images, and otherwise unchanged. */
+    /** Returns an image [C, H, W] as D sees it: grey if the site hides colour, and otherwise unchanged. */
     public FloatTensor inSiteColours(FloatTensor image) {
         return isGreyInRgb ? GreyProjection.forward(image) : image;
     }

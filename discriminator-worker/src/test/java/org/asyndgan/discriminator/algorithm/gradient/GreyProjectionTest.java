@@ -18,13 +18,15 @@ class GreyProjectionTest {
 
     @ParameterizedTest
     @CsvSource({"fluorescence-b, R G B, true", "fluorescence-b, grey, false", "tissue, R G B, false"})
-    void isNeededOnlyForGreyImagesInAnRgbRun(String site, String channels, boolean isNeeded) {
+    void isNeededOnlyForGreyImagesInAnRgbRunWithoutADraft(String site, String channels, boolean isNeeded) {
         RunSettings run =
                 RunSettings.DEFAULT.with(Map.of("image.size", 16, "image.channels", List.of(channels.split(" "))));
         SiteFolder folder = SiteFolder.open(Path.of("../samples/nuclei", site));
         var masks = SharedMasks.of(run, SiteDataset.load(folder, run.classTable(), run.dataset()), new byte[16]);
 
-        assertThat(GreyProjection.isNeeded(run, masks)).isEqualTo(isNeeded);
+        assertThat(GreyProjection.isNeeded(run.with("generator.kind", "DIRECT"), masks))
+                .isEqualTo(isNeeded);
+        assertThat(GreyProjection.isNeeded(run, masks)).isFalse();
     }
 
     @Test
