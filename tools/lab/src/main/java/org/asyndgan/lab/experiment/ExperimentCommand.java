@@ -103,7 +103,7 @@ public final class ExperimentCommand implements Runnable {
             if (sets.stream().anyMatch(TrainingSet::usesSynthetic)) {
                 RunPlanner.requireDenoiser(settings.run(), denoisers);
             }
-ResultFolder folder = new ResultFolder(out);
+            ResultFolder folder = new ResultFolder(out);
             Experiment experiment = new Experiment(settings, folder);
             folder.requireSettings(describe(settings));
             folder.writeText("run.json", settings.run().toJson());
