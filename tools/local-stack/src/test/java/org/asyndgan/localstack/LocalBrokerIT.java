@@ -170,12 +170,20 @@ class LocalBrokerIT {
         }
     }
 
+    /** Includes open transactions, because the broker writes a commit marker only after the commit has returned. */
+    private static long highWatermark(String address) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", address);
+        try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            return consumer.endOffsets(List.of(BIG)).get(BIG);
+        }
+    }
+
     private static List<byte[]> committed(String address) {
         Map<String, Object> settings = Map.of("bootstrap.servers", address, "isolation.level", "read_committed");
         try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(BIG));
             consumer.seekToBeginning(List.of(BIG));
-            long end = consumer.endOffsets(List.of(BIG)).get(BIG);
+            long end = highWatermark(address);
             var values = new ArrayList<byte[]>();
             while (consumer.position(BIG) < end) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(10))) {
