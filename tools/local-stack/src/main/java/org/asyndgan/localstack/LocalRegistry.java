@@ -129,7 +129,6 @@ public final class LocalRegistry implements AutoCloseable {
                 // The registry serves few requests per run, so start-up time matters more than throughput.
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:MetaspaceSize=128m",
                 "-Dfile.encoding=UTF-8",
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
