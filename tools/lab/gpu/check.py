@@ -22,7 +22,7 @@ END = time.monotonic() + float(os.environ.get("BUDGET", "470"))
 SETTING = os.environ.get("SETTING", "C")
 TRAINING = os.environ.get(
     "TRAINING",
-    "--preset large --image-size 256 --steps 80 --draft-site-steps 40 --generator-samples 64 --segmentation-steps 40").split()
+    "--preset large --image-size 256 --steps 80 --draft-unchecked --draft-site-steps 40 --generator-samples 64 --segmentation-steps 40").split()
 JMH = os.environ.get("JMH", "").split()
 OUT = Path(tempfile.mkdtemp(prefix="asyndgan-gpu-"))
 

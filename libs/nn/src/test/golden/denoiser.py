@@ -40,7 +40,7 @@ class Denoiser(nn.Module):
         pairs = list(zip(widths, widths[1:]))
         self.level = nn.Linear(16, 64)
         self.style = nn.Linear(STYLES, 64, bias=False)
-        self.stem = nn.Conv2d(CHANNELS + CLASSES + 2, WIDTH, 4, 2, 1)
+        self.stem = nn.Conv2d(CHANNELS + CLASSES + 5, WIDTH, 4, 2, 1)
         self.encoder = nn.ModuleList(Block(width) for width in widths)
         self.down = nn.ModuleList(nn.Conv2d(fine, coarse, 2, 2) for fine, coarse in pairs)
         self.context = nn.Linear(widths[-1], 64)
@@ -49,7 +49,7 @@ class Denoiser(nn.Module):
         self.head = nn.Conv2d(WIDTH, 8 * CHANNELS, 3, padding=1)
         self.mix = nn.Linear(64, 2 * CHANNELS * (CHANNELS + CLASSES))
 
-    def forward(self, x, sigma, masks, styles, means):
+    def forward(self, x, sigma, masks, context, styles, means):
         batch, _, height, width = x.shape
         angles = sigma.log().view(-1, 1) * torch.arange(1, 9) / 6
         embedding = F.silu(self.level(torch.cat([angles.sin(), angles.cos()], 1)))
@@ -59,7 +59,7 @@ class Denoiser(nn.Module):
         features = torch.cat([free * residual / (sigma ** 2 + 0.04).sqrt(), masks], 1)
         columns = torch.linspace(-1, 1, width).expand(batch, 1, height, width)
         rows = torch.linspace(-1, 1, height)[:, None].expand(batch, 1, height, width)
-        hidden = self.unet(torch.cat([features, columns, rows], 1), embedding)
+        hidden = self.unet(torch.cat([features, columns, rows, 2 * context], 1), embedding)
         mixed = torch.einsum("boi,bihw->bohw", self.mix(embedding).view(batch, 2 * CHANNELS, -1), features)
         clean, trust = (F.pixel_shuffle(self.head(hidden), 2) + 0.3 * mixed).chunk(2, 1)
         trust = (trust + 1.5 * (0.06 / sigma).log()).sigmoid()
@@ -154,7 +154,7 @@ def main():
     weights = F.avg_pool2d(class_weights[classes][:, None], 3, 1, 1) * (1 / sigma ** 2 + 6.25)
 
     def denoise(x, level):
-        return network(x, level, masks, torch.tensor([1, 0]), means)
+        return network(x, level, masks, uniform(2, 3, SHAPE[0], 3, *SHAPE[2:]), torch.tensor([1, 0]), means)
 
     tensors = {"output": denoise(noisy, sigma).detach(), "sample": sample(denoise, means)}
     tensors.update(train(network, lambda: (weights * (denoise(noisy, sigma) - clean).square()).mean()))

@@ -290,7 +290,7 @@ final class DryRun {
                 .map(DenoiserVerdict::description)
                 .orElse("It would first train a DENOISER for at most " + counted(run.denoiserSteps(), "step")
                         + " on its whole images at " + run.draftSize() + " x " + run.draftSize()
-                        + " pixels, holding out a fifth of its patients. If the denoiser passes the site's memorisation"
+                        + " pixels, with one network for each half of its patients. If the denoiser passes the site's memorisation"
                         + " check, the site would answer at most " + SiteDenoiser.maxAnswers(run)
                         + " draft batches with denoised images. From these the centre can generate images like the"
                         + " site's for any of its masks, and may tell which patients were trained on."

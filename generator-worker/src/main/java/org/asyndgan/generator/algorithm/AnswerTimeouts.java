@@ -9,13 +9,14 @@ import org.asyndgan.protocol.SiteId;
  *
  * <p>A site's timeout is four times its longest recent interval between answers, between 30 seconds and one hour. An
  * interval of t seconds is forgotten over the next t seconds of answers, so a burst of answers does not shorten the
- * timeout. The intervals are not saved; a resumed run starts with timeouts of ten minutes. The run's deadline, if it has
+ * timeout. The intervals are not saved; a resumed run starts with timeouts of ten minutes. A discriminator's first answer may also take that long.
+ * The run's deadline, if it has
  * one, replaces all of this. Times are in seconds on one monotonic clock. Not thread-safe.
  */
 final class AnswerTimeouts {
 
     private static final double MIN_SECONDS = 30;
-    private static final double RESUMED_SECONDS = 600;
+    private static final double STARTING_SECONDS = 600;
     private static final double MAX_SECONDS = 3600;
     private static final double INTERVALS = 4;
 
@@ -28,7 +29,7 @@ final class AnswerTimeouts {
     AnswerTimeouts(double deadline, double start, boolean isResumed) {
         this.deadline = deadline;
         this.start = start;
-        this.initial = isResumed ? RESUMED_SECONDS : MIN_SECONDS;
+        this.initial = isResumed ? STARTING_SECONDS : MIN_SECONDS;
     }
 
     void answered(SiteId site, double now) {
@@ -38,7 +39,10 @@ final class AnswerTimeouts {
         lastAnswers.put(site, now);
     }
 
-    double of(SiteId site) {
-        return deadline > 0 ? deadline : timeouts.getOrDefault(site, initial);
+    double of(SiteId site, boolean isWarmingUp) {
+        if (deadline > 0) {
+            return deadline;
+        }
+        return Math.max(isWarmingUp ? STARTING_SECONDS : 0, timeouts.getOrDefault(site, initial));
     }
 }

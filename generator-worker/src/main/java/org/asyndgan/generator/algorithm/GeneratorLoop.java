@@ -145,7 +145,8 @@ public final class GeneratorLoop {
     private Optional<FoldStep> plan(int arrivals) {
         double waited = arrivals == 0 ? now() - waitingSince : 0;
         if (isAsync() && waited > 0) {
-            planner.markAbsent(site -> waited > timeouts.of(site));
+            planner.markAbsent(
+                    site -> waited > timeouts.of(site, generator.state().isWarmingUp(site)));
         }
         return planner.next(
                 generator.run().deadline() > 0 && waited > generator.run().deadline());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -538,6 +539,20 @@ class DraftSimulation {
         FloatTensor last = slices.get(8).image();
         assertThat(last.plus(-1, slices.get(7).image()).norm())
                 .isBetween(1e-3, 0.8 * last.plus(-1, unrelated).norm());
+    }
+
+    @Test
+    void waitsLongerForADiscriminatorsFirstAnswer() {
+        run = run.with(Map.of("steps", 200, "draft.steps", 2, "draft.width", 2));
+        start(bright, dark);
+        runTo(2);
+
+        while (!generator.state().has(dark.id, FoldRecord.Status.ABSENT)) {
+            bright.answer();
+            nanos += loop.pollOnce() == 0 ? 10_000_000_000L : 0;
+        }
+
+        assertThat(Duration.ofNanos(nanos).toMinutes()).isEqualTo(10);
     }
 
     @Test

@@ -214,6 +214,15 @@ public final class FloatTensor {
         return Math.sqrt(sum);
     }
 
+    /** The sum of the products with the elements of a tensor of the same size. */
+    public double dot(FloatTensor other) {
+        double sum = 0;
+        for (int i = 0; i < size(); i++) {
+            sum += (double) at(i) * other.at(i);
+        }
+        return sum;
+    }
+
     /**
      * Fills the array with the softmax of as many logits, which start at {@code first} and lie {@code stride} apart.
      */

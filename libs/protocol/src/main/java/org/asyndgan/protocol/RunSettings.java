@@ -20,9 +20,11 @@ import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.ClassLayout;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.DraftGrid;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
@@ -226,6 +228,13 @@ public record RunSettings(
         return new LearningRate(discriminator.learningRate(), DECAY_FROM);
     }
 
+    /** The number of gradients that a site with this many training images is expected to send. */
+    public long expectedGradients(int images) {
+        double weight = weighting == SiteWeighting.EQUAL ? 1 : images;
+        double share = mode == FoldMode.SYNC ? 1 : weight / Math.max(weight, discriminator.totalWeight());
+        return (long) Math.ceil(share * (steps - draftSteps()));
+    }
+
     /** A U-Net's learning rate: nnU-Net's polynomial decay. */
     public LearningRate segmentationRate() {
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
@@ -255,9 +264,9 @@ public record RunSettings(
         return Math.min(draft.size(), multiples * DRAFT_SIZE_MULTIPLE);
     }
 
-    /** Resamples whole images and masks to the draft's size. The centre and the sites must do this alike. */
-    public Resize draftGrid() {
-        return new Resize(draftSize(), draftSize());
+    /** The conversion between an image with this field of view and its draft in this orientation. */
+    public DraftGrid draftGrid(FieldOfView view, Dihedral flip) {
+        return new DraftGrid(view.in(image.size()), flip, draftSize());
     }
 
     /** The shape [B, C, H, W] of a batch for the discriminator, and of its gradient. */
@@ -330,14 +339,15 @@ public record RunSettings(
     public GeneratorArchitecture generatorNetwork() {
         return generator
                 .kind()
-                .architecture(
+                .architecture(new GeneratorArchitecture.Options(
                         classes(),
                         generator.siteCode(),
                         channels(),
                         generator.width(),
                         generator.blocks(),
                         generator.dropout(),
-                        generator.kind() == GeneratorKind.REFINER ? (double) image.size() / draftSize() : 1);
+                        generator.kind() == GeneratorKind.REFINER ? (double) image.size() / draftSize() : 1,
+                        generator.seesMask()));
     }
 
     public DiscriminatorArchitecture discriminatorNetwork() {
@@ -512,8 +522,12 @@ public record RunSettings(
             @Help(
                             "How many of the run's steps train the draft network; the rest train the refiner. 0 means a sixth of them")
                     long steps,
-            @Help("Maximum number of steps for which each site trains its denoiser; 0 means as many as the draft has")
-                    long siteSteps) {
+            @Help(
+                            "Maximum number of steps for which each site trains each half of its denoiser; 0 means as many as the draft has")
+                    long siteSteps,
+            @Help(
+                            "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps")
+                    boolean unchecked) {
 
         public DraftSettings {
             requireRange("draft.size", size, DRAFT_SIZE_MULTIPLE, 256);
@@ -532,6 +546,8 @@ public record RunSettings(
             @Help("Number of blocks at the generator's lowest resolution") int blocks,
             @Help("Dropout rate in the generator's blocks") double dropout,
             @Help("Generator architecture") GeneratorKind kind,
+            @Help("Gives the refiner the mask, so that it can restore classes that are too thin for the draft")
+                    boolean seesMask,
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help(
@@ -560,11 +576,15 @@ public record RunSettings(
             @Help("Number of strided convolutions in a PATCH discriminator") int layers,
             @Help("Learning rate of the discriminators; sites use at least 0.0001") double learningRate,
             @Help("Augment all discriminator inputs to reduce overfitting; sites insist on it for small images")
-                    boolean augmented) {
+                    boolean augmented,
+            @Help(
+                            "Training images of all sites, or the number of sites if they are weighted equally. From this a site knows its share of an async run, over which its learning rate decays. With 0 it expects to answer in every step")
+                    int totalWeight) {
 
         public DiscriminatorSettings {
             requireRange("discriminator.width", width, 1, 256);
             requireRange("discriminator.layers", layers, 1, 8);
+            requireRange("discriminator.totalWeight", totalWeight, 0, Integer.MAX_VALUE);
             requireRate("discriminator.learningRate", learningRate);
         }
     }

@@ -58,6 +58,15 @@ public record SampleOrigin(
                 + (denoisers == 1 ? "denoiser of 1 site" : "denoisers of " + denoisers + " sites") + ".";
     }
 
+    /** Warns if some sites have no style of their own. Why they have no denoiser is known only to them. */
+    public Optional<String> missingStyles() {
+        return denoisers == 0 || denoisers == sites()
+                ? Optional.empty()
+                : Optional.of("Warning: the data set has the styles of only " + denoisers + " of the " + sites()
+                        + " sites. The others gave no denoiser, for example because its images did not show their masks."
+                        + " Their masks got another site's style, so the data set may suit them less.");
+    }
+
     /** Returns the {@link #copyCheck} if it has raised an alarm, and otherwise nothing. */
     public List<String> alarms() {
         return sitesWithAlarm > 0 ? List.of(copyCheck()) : List.of();

@@ -5,7 +5,7 @@ package org.asyndgan.protocol;
  *
  * @param planned π_j among all sites that have ever joined
  * @param actual its share of the summed weight of all folded gradients, before clipping
- * @param clipped the same after clipping
+ * @param clipped in async mode, its share of the gradients' summed norms after scaling and clipping; otherwise {@code actual}
  * @param dataset its share of the synthetic data set's masks; 0 if its status forbids their use or it was never learnt
  */
 public record SiteShare(double planned, double actual, double clipped, double dataset) {

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.DenoiserAttacks;
 import org.asyndgan.cli.attack.DenoiserReconstruction;
+import org.asyndgan.cli.attack.HalfSeparation;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
@@ -15,6 +16,7 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -50,10 +52,7 @@ final class MemorisationCommand implements Runnable {
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder of one site.")
     private Path data;
 
-    @Option(
-            names = "--patients",
-            paramLabel = "N",
-            description = "Patients per group, of whom the guard holds out a fifth (${DEFAULT-VALUE}).")
+    @Option(names = "--patients", paramLabel = "N", description = "Patients per group (${DEFAULT-VALUE}).")
     private int patients = 10;
 
     @Option(
@@ -80,19 +79,23 @@ final class MemorisationCommand implements Runnable {
         List<DenoiserPlan> plans =
                 groups.stream().map(group -> plan(run, group)).toList();
         List<DenoiserAttacks> attacks = new ArrayList<>();
+        List<TrainedDenoiser> trained = new ArrayList<>();
         for (int own = 0; own < (isUnguarded ? 1 : 2); own++) {
             DenoiserPlan plan = plans.get(own);
             DenoiserTraining training = DenoiserTraining.completed(plan);
-            out.println("Group " + (own + 1) + ", " + plan.split().training().size() + " training images. "
-                    + training.description());
+            out.println(
+                    "Group " + (own + 1) + ", " + plan.masks().count() + " training images. " + training.description());
+            trained.add(training.result().orElseThrow(() -> new IllegalArgumentException(training.description())));
             attacks.add(DenoiserAttacks.of(
-                    plan,
-                    training.result().orElseThrow(() -> new IllegalArgumentException(training.description())),
-                    DenoiserAttacks.trainingSlices(plans.get(1 - own))));
+                    plan, trained.get(own), plans.get(1 - own).masks()));
         }
         DenoiserAttacks pooled = DenoiserAttacks.pooled(attacks);
+        List<DenoiserReconstruction> reconstructions = new ArrayList<>(pooled.reconstructions());
+        if (!isUnguarded) {
+            reconstructions.addAll(HalfSeparation.of(plans, trained));
+        }
         out.println();
-        out.println(DenoiserReconstruction.table(pooled.reconstructions()).markdown());
+        out.println(DenoiserReconstruction.table(reconstructions).markdown());
         out.println(Attack.table(pooled.membership()).markdown());
     }
 

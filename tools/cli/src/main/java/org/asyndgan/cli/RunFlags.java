@@ -64,11 +64,13 @@ public final class RunFlags {
             "generator.blocks",
             "generator.dropout",
             "generator.kind",
+            "generator.seesMask",
             "generator.averaging",
             "discriminator.kind",
             "discriminator.layers",
             "discriminator.learningRate",
             "discriminator.augmented",
+            "discriminator.totalWeight",
             "segmentation.depth",
             "segmentation.learningRate",
             "segmentation.augmentation");

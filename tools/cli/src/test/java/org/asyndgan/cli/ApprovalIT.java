@@ -61,6 +61,8 @@ class ApprovalIT {
             3,
             "image.size",
             32,
+            "draft.unchecked",
+            true,
             "draft.width",
             4,
             "generator.width",

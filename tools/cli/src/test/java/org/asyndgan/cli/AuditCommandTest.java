@@ -37,7 +37,14 @@ class AuditCommandTest {
             throws IOException {
         Path tiny = Files.writeString(folder.resolve("run.json"), "{\"draft\": {\"size\": 16, \"width\": 4}}");
 
-        String output = audit(0, "memorisation", DATA, "--patients=5", "--run-file=" + tiny, "--draft-site-steps=2");
+        String output = audit(
+                0,
+                "memorisation",
+                DATA,
+                "--patients=5",
+                "--run-file=" + tiny,
+                "--draft-unchecked",
+                "--draft-site-steps=2");
 
         // Each group trains on 4 of its 5 pictures.
         assertThat(output)

@@ -59,6 +59,8 @@ class FieldOfViewTest {
             "SYNC",
             "draft.size",
             16,
+            "draft.unchecked",
+            true,
             "draft.width",
             4,
             "discriminator.width",

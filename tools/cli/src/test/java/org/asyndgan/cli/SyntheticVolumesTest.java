@@ -13,21 +13,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.plan.DataSettings;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlices;
+import org.asyndgan.discriminator.algorithm.denoiser.RareClasses;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.dataset.FurtherCases;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.dataset.MaskProgress;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
+import org.asyndgan.generator.algorithm.mask.DraftMask;
+import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -38,6 +45,7 @@ import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -112,7 +120,7 @@ class SyntheticVolumesTest {
                 "generator.realMasks",
                 true);
         run = DataSettings.apply(
-                RunSettings.DEFAULT.with(given),
+                RunSettings.DEFAULT.with(given).with("draft.unchecked", true),
                 given.keySet(),
                 DatasetSummary.of(data).profile());
         sites = data.sites().stream()
@@ -155,7 +163,11 @@ class SyntheticVolumesTest {
         assertThat(export.nnUNet(export.run())).contains("3d_fullres");
         assertThat(export.path().resolve("README.md"))
                 .content()
-                .contains("the slices of 12 volumes", "not real anatomy");
+                .contains(
+                        "the slices of 12 volumes",
+                        "not real anatomy",
+                        "orientation LPS",
+                        "no site has checked that the images");
     }
 
     @Test
@@ -171,6 +183,35 @@ class SyntheticVolumesTest {
                 .sum();
 
         assertThat(neighbours).isPositive().isLessThan(0.8 * ofTwoCases);
+    }
+
+    @Test
+    void theCentreAndTheSiteComputeTheSameContextUnlessTheOrderIsWithheld() {
+        SharedMasks ordered = sites.get(0);
+        for (SharedMasks masks : List.of(ordered, ordered.withoutSliceOrder())) {
+            var centre = new MaskLibrary(run);
+            centre.addAll(masks.site(), masks.all());
+
+            for (DraftSlice slice : new DraftSlices(run, masks, new RareClasses(Set.of(), 2)).all()) {
+                assertThat(centre.draftMask(masks.site(), new MaskUse(slice.mask(), 0)))
+                        .isEqualTo(new DraftMask(slice.sample().labels(), slice.context()));
+                assertThat(slice.context().norm() > 0).isEqualTo(masks.equals(ordered));
+            }
+            assertThat(centre.hasContext(masks.site())).isEqualTo(masks.equals(ordered));
+        }
+    }
+
+    @Test
+    void aRareClassLeavesNeitherItsShapeNorAHoleInTheContext() {
+        assertThat(labelsInContext(Set.of(2, 3))).allMatch(labels -> labels.norm() == 0);
+        assertThat(labelsInContext(Set.of(3)))
+                .isEqualTo(labelsInContext(Set.of()))
+                .anyMatch(labels -> labels.norm() > 0);
+    }
+
+    private static List<FloatTensor> labelsInContext(Set<Integer> rare) {
+        return new DraftSlices(run, sites.get(0), new RareClasses(rare, 2))
+                .all().stream().map(slice -> slice.context().rows(1, 3)).toList();
     }
 
     @Test

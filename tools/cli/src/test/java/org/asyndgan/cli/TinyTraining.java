@@ -65,6 +65,7 @@ record TinyTraining(Path folder) {
             "--batch-size=2",
             "--run-file=" + folder.resolve("small-draft.json"),
             "--draft-width=4",
+            "--draft-unchecked",
             "--draft-site-steps=3",
             "--generator-width=4",
             "--discriminator-width=4",

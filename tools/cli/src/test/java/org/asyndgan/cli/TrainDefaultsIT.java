@@ -34,6 +34,7 @@ class TrainDefaultsIT {
                 "--draft-steps=2",
                 "--generator-samples=3",
                 "--segmentation-steps=2",
+                "--draft-unchecked",
                 "--draft-site-steps=2",
                 "--no-live",
                 "--accept=all");

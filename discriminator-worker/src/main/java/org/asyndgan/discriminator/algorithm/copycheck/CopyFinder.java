@@ -84,10 +84,12 @@ public final class CopyFinder {
                 .anyMatch(finding -> finding.wholeCopy().isPresent());
     }
 
-    /** The highest correlation of such an image with any real one, in [0, 1]. */
-    public double closest(TrainingSample draft, String mask) {
-        return compare(draft, new MaskUse(mask, 0)).stream()
-                .mapToDouble(finding -> finding.closest().correlation())
+    /** The highest correlation of such an image with a real one, in [0, 1], leaving out the patients of some masks. */
+    public double closest(TrainingSample draft, String mask, List<String> withoutMasks) {
+        Set<String> without = withoutMasks.stream().map(index::patientOf).collect(Collectors.toSet());
+        return index.channels().stream()
+                .flatMap(channel -> index.matches(draft, new MaskUse(mask, 0), channel, without).stream())
+                .mapToDouble(Match::correlation)
                 .max()
                 .orElse(0);
     }

@@ -2,7 +2,7 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
@@ -36,51 +36,31 @@ final class DenoiserData {
     private static final double MIN_BLACK = 0.98;
 
     private final RunSettings run;
-    private final SharedMasks masks;
-    private final RareClasses rare;
+    private final DraftSlices slices;
 
-    /** Each mask id once, and once more if the mask has a label. */
-    private final List<String> lots = new ArrayList<>();
+    /** For each half, each mask id once, and once more if the mask has a label. */
+    private final List<List<String>> lots = List.of(new ArrayList<>(), new ArrayList<>());
 
     private final float[] classWeights;
     private final ClassMeans means;
-    private final double contrast;
 
     DenoiserData(RunSettings run, SharedMasks masks, PatientSplit split) {
         this.run = run;
-        this.masks = masks;
-        this.rare = split.rare();
+        this.slices = new DraftSlices(run, masks, split.rare());
         var totals = new Totals(run.classes(), run.channels());
-        var deviations = new DoubleSummaryStatistics();
-        for (String id : split.training()) {
-            TrainingSample sample = sample(id);
-            deviations.accept(deviation(sample));
-            totals.add(sample);
-            lots.add(id);
-            if (hasLabel(run, sample.labels())) {
-                lots.add(id);
+        for (int half = 0; half < PatientSplit.HALVES; half++) {
+            for (String id : split.masksOf(half)) {
+                TrainingSample sample = split.rare().hidden(masks.draftSample(id));
+                totals.add(sample);
+                lots.get(half).addAll(Collections.nCopies(hasLabel(run, sample.labels()) ? 2 : 1, id));
             }
         }
         this.classWeights = Diffusion.classWeights(totals.pixels);
         this.means = totals.means(run.image().body(), masks);
-        this.contrast = deviations.getAverage();
     }
 
-    /** Returns the real sample of any of the site's masks, without the rare classes. */
-    TrainingSample sample(String id) {
-        return rare.hidden(masks.draftSample(id));
-    }
-
-    /** The root mean square of what the class means leave unexplained, which is all that can be memorised. */
-    private static double deviation(TrainingSample sample) {
-        int knownValues = sample.image().dim(0)
-                * (sample.labels().size() - sample.unlabelled().unknownPixels());
-        return ReconstructionAttack.detail(sample).norm() / Math.sqrt(Math.max(1, knownValues));
-    }
-
-    /** The mean standard deviation of the training images around their class means, for intensities in [−1, 1]. */
-    double contrast() {
-        return contrast;
+    DraftSlices slices() {
+        return slices;
     }
 
     /** Whether a mask shows more than background and body. */
@@ -93,31 +73,33 @@ final class DenoiserData {
         return means;
     }
 
-    /** Samples a batch with replacement, slices without a label at half the odds. */
-    List<TrainingSample> batch(SplittableRandom random, boolean isAugmented) {
-        List<TrainingSample> batch = new ArrayList<>();
+    /** Samples a batch of one half with replacement, slices without a label at half the odds. It shows no rare class. */
+    List<DraftSlice> batch(int half, SplittableRandom random, boolean isAugmented) {
+        List<String> ids = lots.get(half);
+        List<DraftSlice> batch = new ArrayList<>();
         while (batch.size() < BATCH_SIZE) {
-            TrainingSample sample = sample(lots.get(random.nextInt(lots.size())));
-            batch.add(isAugmented ? augmented(sample, random) : sample);
+            DraftSlice real = slices.real(ids.get(random.nextInt(ids.size())));
+            DraftSlice slice = real.with(slices.rare().hidden(real.sample()));
+            batch.add(isAugmented ? augmented(slice, random) : slice);
         }
         return batch;
     }
 
-    private TrainingSample augmented(TrainingSample sample, SplittableRandom random) {
+    private DraftSlice augmented(DraftSlice slice, SplittableRandom random) {
         Dihedral symmetry = run.image().symmetry().sample(random);
-        return warped(sample.transformed(symmetry::of, symmetry::of), random);
+        Warp warp = warp(run.draftSize(), random);
+        return slice.transformed(symmetry::of, symmetry::of).transformed(warp::bicubic, warp::majority);
     }
 
-    /** Applies a random rotation, scaling, shift and smooth deformation to a square sample. */
-    static TrainingSample warped(TrainingSample sample, SplittableRandom random) {
-        int side = sample.labels().width();
+    /** Returns a random rotation, scaling, shift and smooth deformation of a square. */
+    static Warp warp(int side, SplittableRandom random) {
         double radians = random.nextDouble(-MAX_RADIANS, MAX_RADIANS);
         double scale = StrictMath.exp(random.nextDouble(-MAX_LOG_SCALE, MAX_LOG_SCALE));
         double down = side * random.nextDouble(-MAX_SHIFT, MAX_SHIFT);
         double right = side * random.nextDouble(-MAX_SHIFT, MAX_SHIFT);
         var warp = new Warp(side, side, radians, scale, down, right);
         warp.displace(KNOTS, side * DEFORMATION, random);
-        return sample.transformed(warp::bicubic, warp::majority);
+        return warp;
     }
 
     float[] classWeights() {

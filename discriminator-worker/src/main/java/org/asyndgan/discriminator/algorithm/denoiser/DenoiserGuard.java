@@ -16,7 +16,7 @@ public record DenoiserGuard(int minPatients, boolean restrainsTraining) {
     public DenoiserGuard {
         if (minPatients < 2) {
             throw new IllegalArgumentException(
-                    "A denoiser needs at least 2 patients, one of them held out, not " + minPatients);
+                    "A denoiser needs at least 2 patients, one for each half, not " + minPatients);
         }
     }
 }

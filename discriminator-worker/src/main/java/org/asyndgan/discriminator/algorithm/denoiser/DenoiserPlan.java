@@ -1,6 +1,8 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.nn.backend.MemoryEstimate;
@@ -12,7 +14,7 @@ import org.asyndgan.protocol.RunSettings;
 /**
  * Everything that determines a site's denoiser in one run.
  *
- * @param siteRandom chooses the held-out patients; the same in all runs
+ * @param siteRandom divides the patients into halves; the same in all runs
  * @param runRandom determines the initial weights, the samples and the noise
  * @param exclusion a reason of the site's own not to train a denoiser
  */
@@ -27,8 +29,8 @@ public record DenoiserPlan(
     /** A site's denoiser is never wider, whatever the run asks for: the guard needs a network that memorises slowly. */
     public static final int MAX_WIDTH = 64;
 
-    /** The average, a snapshot of four vectors, and the checkpoints of up to 25,600 steps. */
-    private static final int SPARE_VECTORS = 1 + 4 + 10;
+    /** For each half: the average, a snapshot of four vectors, and five checkpoints. */
+    private static final int SPARE_VECTORS = PatientSplit.HALVES * (1 + 4 + 5);
 
     /** Returns the plan with another guard, for experiments. */
     public DenoiserPlan with(DenoiserGuard other) {
@@ -60,11 +62,11 @@ public record DenoiserPlan(
         return architectureOf(run);
     }
 
-    /** Estimates the memory of a training: two networks, the optimiser's vectors, the checkpoints and a snapshot. */
+    /** Estimates the memory of a training: two networks per half, the optimiser's vectors, the checkpoints and a snapshot. */
     public static MemoryEstimate memory(RunSettings run) {
         Denoiser architecture = architectureOf(run);
         MemoryEstimate network = architecture.memory(DenoiserData.BATCH_SIZE, run.draftSize(), run.draftSize());
-        return network.plus(network).plus(architecture.memoryOfVersions(SPARE_VECTORS));
+        return network.plus(network).plus(network).plus(network).plus(architecture.memoryOfVersions(SPARE_VECTORS));
     }
 
     private static Denoiser architectureOf(RunSettings run) {
@@ -75,16 +77,19 @@ public record DenoiserPlan(
                 Math.min(MAX_WIDTH, run.draft().width()));
     }
 
-    /** Opens a network with trained weights. The caller closes it. */
+    /** Opens both halves with trained weights. The caller closes it. */
     public SliceDenoiser open(TrainedDenoiser trained) {
-        SliceDenoiser denoiser = open(trained.means(), trained.rare());
-        denoiser.network().parameters().assign(trained.weights().toArray());
+        SliceDenoiser denoiser = open(trained.means(), new DraftSlices(run, masks, trained.rare()));
+        denoiser.assign(trained.weights());
         return denoiser;
     }
 
-    /** Opens a network with the initial weights. */
-    SliceDenoiser open(ClassMeans means, RareClasses rare) {
-        return new SliceDenoiser(new DenoisingNetwork(architecture(), seed("weights", 0)), means, rare, masks);
+    /** Opens both halves with the same initial weights, so that they come to differ only by their patients. */
+    SliceDenoiser open(ClassMeans means, DraftSlices slices) {
+        List<DenoisingNetwork> halves = Stream.generate(() -> new DenoisingNetwork(architecture(), seed("weights", 0)))
+                .limit(PatientSplit.HALVES)
+                .toList();
+        return new SliceDenoiser(halves, means, slices);
     }
 
     long seed(String purpose, long step) {

@@ -33,6 +33,7 @@ public final class DenoiserTraining implements AutoCloseable {
 
     private Optional<DenoiserVerdict> verdict;
     private Optional<TrainedDenoiser> result = Optional.empty();
+    private Optional<StyleCheck> style = Optional.empty();
     private double loss = Double.NaN;
 
     private DenoiserTraining(DenoiserPlan plan, SnapshotSchedule snapshots) {
@@ -57,6 +58,7 @@ public final class DenoiserTraining implements AutoCloseable {
     private void recover(boolean mayTrain) {
         Optional<Snapshot<State>> latest = snapshots.latest(State.class);
         if (latest.isPresent() && latest.get().state().result() != null) {
+            style = Optional.ofNullable(latest.get().state().result().styleOrNull());
             finish(restoreResult(latest.get()));
         } else if (mayTrain) {
             trainer = Optional.of(new GuardedTrainer(plan));
@@ -81,12 +83,12 @@ public final class DenoiserTraining implements AutoCloseable {
         return verdict.isPresent();
     }
 
-    /** Takes one optimiser step or, after the last, attacks one checkpoint, which costs about as much as 50 steps. */
+    /** Takes one optimiser step or checks one checkpoint, which costs as much as 15 to 50 steps. */
     public void advance() {
         GuardedTrainer open = trainer.orElseThrow();
-        if (open.steps() == 0 && open.holdOutResemblesTraining()) {
-            verdict = Optional.of(DenoiserVerdict.SIMILAR_HOLD_OUT);
-        } else if (!open.isStopped()) {
+        if (open.steps() == 0 && open.areHalvesAlike()) {
+            verdict = Optional.of(DenoiserVerdict.SIMILAR_HALVES);
+        } else if (!open.isCheckDue()) {
             loss = open.train();
         } else if (open.hasCheckpoint()) {
             open.check().ifPresent(this::saveAndFinish);
@@ -101,6 +103,9 @@ public final class DenoiserTraining implements AutoCloseable {
     }
 
     private void saveAndFinish(TrainedDenoiser trained) {
+        if (trained.check().passes() && !plan.run().draft().unchecked()) {
+            style = trainer.map(GuardedTrainer::checkStyle);
+        }
         List<Reconstruction> closest = trained.closest();
         var saved = new Result(
                 trained.steps(),
@@ -108,6 +113,7 @@ public final class DenoiserTraining implements AutoCloseable {
                 trained.means().isBackgroundConstant(),
                 trained.rare(),
                 trained.check(),
+                style.orElse(null),
                 closest.stream().map(Reconstruction::mask).toList());
         FloatTensor images =
                 FloatTensor.stack(closest.stream().map(Reconstruction::image).toList());
@@ -116,7 +122,7 @@ public final class DenoiserTraining implements AutoCloseable {
                 .with(MEANS, trained.means().values()::toArray)
                 .with(RECONSTRUCTIONS, images::toArray);
         finish(trained);
-        if (!snapshots.replace(maxSteps() + 1, snapshot) && trained.check().passes()) {
+        if (!snapshots.replace(maxSteps() + 1, snapshot) && passed().isPresent()) {
             verdict = Optional.of(DenoiserVerdict.NOT_SAVED);
         }
     }
@@ -132,12 +138,11 @@ public final class DenoiserTraining implements AutoCloseable {
             closest.add(new Reconstruction(
                     mask, saved.rare().hiddenInMask(plan.masks().draftSample(mask)), images.row(closest.size())));
         }
-        float[] weights = snapshot.tensor(Snapshot.WEIGHTS);
         FloatTensor means = FloatTensor.adopt(snapshot.tensor(MEANS), plan.run().classes(), channels);
         return new TrainedDenoiser(
                 saved.steps(),
                 saved.keptStep(),
-                FloatTensor.adopt(weights, weights.length),
+                TrainedDenoiser.inHalves(snapshot.tensor(Snapshot.WEIGHTS)),
                 new ClassMeans(means, saved.isBackgroundConstant()),
                 saved.rare(),
                 saved.check(),
@@ -146,7 +151,12 @@ public final class DenoiserTraining implements AutoCloseable {
 
     private void finish(TrainedDenoiser trained) {
         result = Optional.of(trained);
-        verdict = Optional.of(trained.check().passes() ? DenoiserVerdict.PASSED : DenoiserVerdict.FAILED);
+        if (!trained.check().passes()) {
+            verdict = Optional.of(DenoiserVerdict.FAILED);
+        } else {
+            verdict = Optional.of(
+                    style.stream().allMatch(StyleCheck::passes) ? DenoiserVerdict.PASSED : DenoiserVerdict.POOR_STYLE);
+        }
     }
 
     /** Saves the state of an unfinished training now. */
@@ -192,7 +202,8 @@ public final class DenoiserTraining implements AutoCloseable {
         return verdict().description()
                 + result.map(trained -> " It was trained for " + trained.steps() + " of at most " + maxSteps()
                                 + " steps, and has the weights of step " + trained.keptStep() + ". "
-                                + trained.check().description() + describe(trained.rare()))
+                                + trained.check().description()
+                                + style.map(own -> " " + own.description()).orElse("") + describe(trained.rare()))
                         .orElse("");
     }
 
@@ -201,7 +212,8 @@ public final class DenoiserTraining implements AutoCloseable {
         return values.isEmpty()
                 ? ""
                 : " It has not learnt the label values " + values + ", which fewer than "
-                        + plan.guard().minPatients() + " patients have at the draft's size.";
+                        + plan.guard().minPatients()
+                        + " patients have at the draft's size, or almost none in one half.";
     }
 
     /** Rejects a result unless its {@link TrainedDenoiser#fingerprint} is one that the site may answer from. */
@@ -238,5 +250,6 @@ public final class DenoiserTraining implements AutoCloseable {
             boolean isBackgroundConstant,
             RareClasses rare,
             MemorisationCheck check,
+            StyleCheck styleOrNull,
             List<String> closest) {}
 }

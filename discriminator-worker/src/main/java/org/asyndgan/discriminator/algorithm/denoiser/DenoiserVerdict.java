@@ -4,12 +4,13 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 public enum DenoiserVerdict {
     PASSED("it has passed the site's memorisation check"),
     FAILED("it has failed the site's memorisation check"),
+    POOR_STYLE("its images do not show their masks. The data set gets no case in the site's style"),
     DIVERGED("its training has diverged"),
     NOT_SAVED("its weights cannot be saved"),
     NOT_RESTORED("the site has already answered in this run, without it or from weights that are lost"),
-    TOO_FEW_PATIENTS("the site has too few patients to hold some out"),
-    SIMILAR_HOLD_OUT(
-            "its held-out images resemble its training images, so that it could not detect memorisation."
+    TOO_FEW_PATIENTS("the site has too few patients to divide them into two halves"),
+    SIMILAR_HALVES(
+            "the two halves of its patients have similar images, so that it could not detect memorisation."
                     + " Give each person one id in the patient column of manifest.csv, and crop away any text or border that the images share"),
     DECLINED("the site declines it"),
     NO_DRAFT("the run has no draft");

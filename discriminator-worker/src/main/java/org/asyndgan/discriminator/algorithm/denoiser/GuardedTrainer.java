@@ -1,7 +1,5 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,44 +10,24 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
-import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck.Scores;
-import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
-import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Score;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 
 /**
- * Trains a denoiser until it starts to memorise, and then attacks it.
+ * Trains the two halves of a denoiser until they start to memorise.
  *
- * <p><b>The stopping rule.</b> Every 50 steps, the denoising error of the held-out patients is divided by that of the
- * training patients, with fixed noise. Training stops when this ratio exceeds 1.2 times its value at step 100. The raw
- * ratio says little, because patients differ in difficulty. A training of fewer steps has its baseline at its end.
- *
- * <p><b>The check.</b> The last averaged weights within that limit must pass the {@link MemorisationCheck}. If they fail,
- * those of the steps …, 400, 200, 100 and 50 are tried in turn. Weights up to step 100 are their own baseline.
+ * <p>Every 100 steps, and after the last, the averaged weights must pass the {@link MemorisationCheck}. The first failure ends
+ * the training, and the weights are then taken back 25 steps at a time until they pass.
  *
  * <p>Deterministic: each step has its own secret seed. Not thread-safe.
  */
 final class GuardedTrainer implements AutoCloseable {
 
-    static final long BASELINE_STEP = 100;
-    static final int PROBE_INTERVAL = 50;
-    static final double MAX_ERROR_GROWTH = 1.2;
+    private static final int CHECK_INTERVAL = 100;
+    private static final int CHECKPOINT_INTERVAL = 25;
 
-    private static final int PROBE_BATCHES = 6;
-    private static final int PROBE_BATCH_SIZE = 8;
-
-    /** The probe's noise levels from {@link #FULL_CONTRAST} on. Fainter images, which the centre can ask for, get less. */
-    private static final List<Float> PROBE_SIGMAS = List.of(0.5f, 1f, 2f);
-
-    private static final double FULL_CONTRAST = 0.25;
-    private static final double MIN_NOISE_SCALE = 0.04;
-
-    /** The largest fraction of the held-out images that may resemble another patient's image. */
+    /** The largest fraction of one half's images that may resemble an image of the other. */
     private static final double MAX_RESEMBLING = 0.2;
-
-    private static final int KEPT_RECONSTRUCTIONS = 4;
 
     private final DenoiserPlan plan;
     private final long maxSteps;
@@ -57,19 +35,17 @@ final class GuardedTrainer implements AutoCloseable {
     private final DenoiserData data;
     private final CopyFinder copies;
     private final SliceDenoiser learner;
-    private final DenoiserTrainer optimizer;
+    private final List<DenoiserTrainer> optimizers;
 
-    /** A second network, for averaged weights. */
-    private final SliceDenoiser probed;
+    /** Holds the checkpoint that was attacked last. */
+    private final SliceDenoiser attacked;
 
-    /** The averaged weights that may still be chosen, by step. */
-    private final NavigableMap<Long, float[]> checkpoints = new TreeMap<>();
+    /** The averaged weights of both halves, by step, from the last ones that have passed. */
+    private final NavigableMap<Long, FloatTensor> checkpoints = new TreeMap<>();
 
-    private double baselineRatio;
+    private long steps;
+    private boolean isCheckDue;
     private boolean isStopped;
-
-    /** Not saved in a snapshot, because it follows from the checkpoints. */
-    private Optional<Attack> onBaseline = Optional.empty();
 
     GuardedTrainer(DenoiserPlan plan) {
         this.plan = plan;
@@ -77,139 +53,108 @@ final class GuardedTrainer implements AutoCloseable {
         this.split = plan.split();
         this.data = new DenoiserData(plan.run(), plan.masks(), split);
         this.copies = CopyFinder.forDrafts(plan.run(), plan.masks());
-        this.learner = plan.open(data.means(), split.rare());
-        this.probed = plan.open(data.means(), split.rare());
-        this.optimizer = new DenoiserTrainer(learner.network(), DenoiserTrainer.SITE_MUON_RATE);
+        this.learner = plan.open(data.means(), data.slices());
+        this.attacked = plan.open(data.means(), data.slices());
+        this.optimizers = learner.networks().stream()
+                .map(network -> new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE))
+                .toList();
     }
 
     long steps() {
-        return optimizer.steps();
+        return steps;
     }
 
     boolean isStopped() {
         return isStopped;
     }
 
-    /** Whether any weights are left to check. A stopped training has none only if it diverged before step 50. */
+    /** Whether to call {@link #check} next, and not {@link #train}. */
+    boolean isCheckDue() {
+        return isCheckDue || isStopped;
+    }
+
+    /** Whether any weights are left to check. A stopped training has none only if it diverged in its first steps. */
     boolean hasCheckpoint() {
         return !checkpoints.isEmpty();
     }
 
-    /** Whether the held-out images are too like the training images to reveal memorisation. */
-    boolean holdOutResemblesTraining() {
+    /** Whether the halves' images are too alike to reveal memorisation. */
+    boolean areHalvesAlike() {
         CopyFinder aligned = plan.masks().isCropped() ? CopyFinder.forCentres(plan.run(), plan.masks()) : copies;
-        return aligned.shareResemblingOthers(split.heldOut()) > MAX_RESEMBLING;
+        return aligned.shareResemblingOthers(split.masksOf(0)) > MAX_RESEMBLING;
     }
 
-    /** Takes one optimiser step, and applies the stopping rule if it is due. Returns the training loss. */
+    /** Takes one optimiser step in each half, and returns their mean loss. */
     double train() {
-        var random = new SplittableRandom(plan.seed("step", steps()));
-        List<TrainingSample> batch = data.batch(random, plan.guard().restrainsTraining());
-        double loss = learner.learn(batch, data.classWeights(), random);
-        if (!Double.isFinite(optimizer.step((double) steps() / maxSteps))) {
-            isStopped = true;
-        } else if (steps() == maxSteps || steps() % PROBE_INTERVAL == 0) {
-            isStopped = !keepUnlessOverfitted() || steps() == maxSteps;
+        var random = new SplittableRandom(plan.seed("step", steps));
+        double loss = 0;
+        for (int half = 0; half < PatientSplit.HALVES; half++) {
+            List<DraftSlice> batch = data.batch(half, random, plan.guard().restrainsTraining());
+            loss += learner.learn(half, batch, data.classWeights(), random) / PatientSplit.HALVES;
+            if (!Double.isFinite(optimizers.get(half).step((double) steps / maxSteps))) {
+                isStopped = true;
+                return loss;
+            }
+        }
+        isStopped = ++steps == maxSteps;
+        if (isStopped || (plan.guard().restrainsTraining() && steps % CHECKPOINT_INTERVAL == 0)) {
+            checkpoints.put(
+                    steps,
+                    FloatTensor.concatRows(optimizers.stream()
+                            .map(DenoiserTrainer::averagedWeights)
+                            .map(weights -> FloatTensor.adopt(weights, 1, weights.length))
+                            .toList()));
+            isCheckDue = steps % CHECK_INTERVAL == 0;
         }
         return loss;
     }
 
-    private boolean keepUnlessOverfitted() {
-        float[] weights = optimizer.averagedWeights();
-        probed.network().parameters().assign(weights);
-        double ratio = error(split.heldOut()) / error(split.training());
-        if (steps() <= BASELINE_STEP) {
-            // Without a finite ratio the rule could never stop the training, so it stops at the next probe.
-            baselineRatio = Double.isFinite(ratio) ? ratio : 0;
-        } else if (plan.guard().restrainsTraining() && !(ratio < MAX_ERROR_GROWTH * baselineRatio)) {
-            return false;
-        }
-        checkpoints.keySet().removeIf(step -> Long.bitCount(step / PROBE_INTERVAL) != 1);
-        checkpoints.put(steps(), weights);
-        return true;
-    }
-
-    float noiseScale() {
-        return (float) Math.max(MIN_NOISE_SCALE, Math.min(1, data.contrast() / FULL_CONTRAST));
-    }
-
-    /** The denoising error on evenly spaced samples, with the same noise at every call. */
-    private double error(List<String> ids) {
-        var random = new SplittableRandom(plan.seed("probe", 0));
-        int count = PROBE_BATCHES * PROBE_BATCH_SIZE;
-        double sum = 0;
-        for (int batch = 0; batch < PROBE_BATCHES; batch++) {
-            List<TrainingSample> samples = new ArrayList<>();
-            float[] sigmas = new float[PROBE_BATCH_SIZE];
-            for (int row = 0; row < PROBE_BATCH_SIZE; row++) {
-                int i = batch * PROBE_BATCH_SIZE + row;
-                samples.add(data.sample(ids.get((int) ((long) i * (ids.size() - 1) / (count - 1)))));
-                sigmas[row] = noiseScale() * PROBE_SIGMAS.get(i % PROBE_SIGMAS.size());
-            }
-            sum += probed.error(samples, sigmas, random);
-        }
-        return sum / PROBE_BATCHES;
-    }
-
-    /** Attacks one checkpoint of a stopped training. Returns the result once one has passed, or none is left to try. */
+    /** Attacks the latest checkpoint. Returns the result once the training has stopped and it passes, or is the only one. */
     Optional<TrainedDenoiser> check() {
-        if (onBaseline.isEmpty()) {
-            onBaseline =
-                    Optional.of(attack(checkpoints.floorEntry(BASELINE_STEP).getValue()));
+        long step = checkpoints.lastKey();
+        attacked.assign(checkpoints.get(step));
+        var attack = new ReconstructionAttack(plan.run(), attacked, split, copies);
+        MemorisationCheck check = attack.check();
+        isCheckDue = false;
+        isStopped |= !check.passes();
+        if (!check.passes() && checkpoints.size() > 1) {
+            checkpoints.remove(step);
             return Optional.empty();
         }
-        Map.Entry<Long, float[]> latest = checkpoints.lastEntry();
-        boolean isBaseline = latest.getKey() <= BASELINE_STEP;
-        Attack attack = isBaseline ? onBaseline.get() : attack(latest.getValue());
-        var check = new MemorisationCheck(attack.scores(), onBaseline.get().scores());
-        if (!check.passes() && checkpoints.size() > 1 && plan.guard().restrainsTraining()) {
-            checkpoints.remove(latest.getKey());
-            onBaseline = isBaseline ? Optional.empty() : onBaseline;
-            return Optional.empty();
-        }
-        FloatTensor weights = FloatTensor.adopt(latest.getValue(), latest.getValue().length);
-        return Optional.of(new TrainedDenoiser(
-                steps(), latest.getKey(), weights, data.means(), split.rare(), check, attack.closest()));
+        checkpoints.headMap(step).clear();
+        return isStopped
+                ? Optional.of(new TrainedDenoiser(
+                        steps, step, checkpoints.get(step), data.means(), split.rare(), check, attack.best()))
+                : Optional.empty();
     }
 
-    private Attack attack(float[] weights) {
-        probed.network().parameters().assign(weights);
-        List<Reconstruction> seen = ReconstructionAttack.of(plan.run(), probed, split.trainingPatients());
-        List<Reconstruction> unseen = ReconstructionAttack.of(plan.run(), probed, split.heldOutPatients());
-        return new Attack(
-                new Scores(
-                        Score.of(seen),
-                        Score.of(unseen),
-                        closest(seen),
-                        closest(unseen),
-                        ReconstructionAttack.countCopies(seen, copies)),
-                seen.stream()
-                        .sorted(Comparator.comparingDouble(Reconstruction::correlation)
-                                .reversed())
-                        .limit(KEPT_RECONSTRUCTIONS)
-                        .toList());
-    }
-
-    private double closest(List<Reconstruction> reconstructions) {
-        return reconstructions.stream()
-                .mapToDouble(one -> copies.closest(one.real().withImage(one.image()), one.mask()))
-                .max()
-                .orElseThrow();
+    /** Checks the images of the weights that {@link #check} has returned. */
+    StyleCheck checkStyle() {
+        return StyleCheck.of(plan, split, data, attacked);
     }
 
     Snapshot<State> snapshot() {
         Map<String, Supplier<float[]>> tensors = new HashMap<>();
-        optimizer.state().forEach((name, values) -> tensors.put(name, () -> values));
-        checkpoints.forEach((step, weights) -> tensors.put(checkpointName(step), () -> weights));
-        return new Snapshot<>(new State(steps(), isStopped, baselineRatio, List.copyOf(checkpoints.keySet())), tensors);
+        for (DenoiserTrainer optimizer : optimizers) {
+            optimizer.state().forEach((name, values) -> tensors.put(nameIn(optimizer, name), () -> values));
+        }
+        checkpoints.forEach((step, weights) -> tensors.put(checkpointName(step), weights::toArray));
+        return new Snapshot<>(new State(steps, isCheckDue, isStopped, List.copyOf(checkpoints.keySet())), tensors);
     }
 
     void restore(Snapshot<State> snapshot) {
         State state = snapshot.state();
-        optimizer.restore(state.steps(), snapshot::tensor);
+        steps = state.steps();
+        isCheckDue = state.isCheckDue();
         isStopped = state.isStopped();
-        baselineRatio = state.baselineRatio();
-        state.checkpoints().forEach(step -> checkpoints.put(step, snapshot.tensor(checkpointName(step))));
+        optimizers.forEach(optimizer -> optimizer.restore(steps, name -> snapshot.tensor(nameIn(optimizer, name))));
+        state.checkpoints()
+                .forEach(
+                        step -> checkpoints.put(step, TrainedDenoiser.inHalves(snapshot.tensor(checkpointName(step)))));
+    }
+
+    private String nameIn(DenoiserTrainer optimizer, String tensor) {
+        return "half." + optimizers.indexOf(optimizer) + "." + tensor;
     }
 
     private static String checkpointName(long step) {
@@ -219,11 +164,9 @@ final class GuardedTrainer implements AutoCloseable {
     @Override
     public void close() {
         learner.close();
-        probed.close();
+        attacked.close();
     }
 
     /** The state of a training apart from its tensors. */
-    public record State(long steps, boolean isStopped, double baselineRatio, List<Long> checkpoints) {}
-
-    private record Attack(Scores scores, List<Reconstruction> closest) {}
+    public record State(long steps, boolean isCheckDue, boolean isStopped, List<Long> checkpoints) {}
 }

@@ -1,14 +1,16 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -16,52 +18,73 @@ import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
- * The patients that a denoiser trains on, and the fifth that is held out to detect memorisation.
+ * A site's patients in two disjoint halves, each of which trains one network of the denoiser.
  *
- * @param trainingPatients the mask ids of each patient, in data set order
- * @param heldOutPatients likewise
+ * @param halves for each half, the mask ids of each of its patients
  */
-public record PatientSplit(List<List<String>> trainingPatients, List<List<String>> heldOutPatients, RareClasses rare) {
+public record PatientSplit(List<List<List<String>>> halves, RareClasses rare) {
 
-    private static final int PARTS = 5;
+    public static final int HALVES = 2;
 
-    public PatientSplit {
-        trainingPatients = List.copyOf(trainingPatients);
-        heldOutPatients = List.copyOf(heldOutPatients);
-        if (trainingPatients.isEmpty() || heldOutPatients.isEmpty()) {
-            throw new IllegalArgumentException("A denoiser needs a training patient and a held-out patient");
+    /**
+     * Divides the patients of each class evenly, starting with the rarest class. The halves take them from opposite ends of
+     * a secret order. A class is rare if the site has fewer than five patients with it, or a half fewer than two.
+     */
+    static PatientSplit of(DenoiserPlan plan) {
+        List<Patient> patients =
+                inSecretOrder(patients(plan.masks()), plan.masks().patients(), plan.siteRandom());
+        List<List<Patient>> groups = new ArrayList<>(inseparable(patients, plan));
+        List<List<Patient>> halves = List.of(new ArrayList<>(), new ArrayList<>());
+        List<Integer> classes = IntStream.range(0, plan.run().classes())
+                .boxed()
+                .sorted(Comparator.comparingLong(k -> count(patients, has(k))))
+                .toList();
+        int min = plan.guard().minPatients();
+        classes.stream().filter(k -> count(patients, has(k)) >= min).forEach(k -> deal(groups, halves, has(k)));
+        deal(groups, halves, any -> true);
+
+        Set<Integer> rare = classes.stream()
+                .filter(k -> count(patients, has(k)) < min
+                        || halves.stream().anyMatch(half -> count(half, has(k)) < min / HALVES))
+                .collect(Collectors.toSet());
+        return new PatientSplit(
+                halves.stream()
+                        .map(half -> half.stream().map(Patient::masks).toList())
+                        .toList(),
+                new RareClasses(rare, plan.run().classLayout().firstLabelled()));
+    }
+
+    /** Moves each group with a matching patient to the half that has fewer such patients. */
+    private static void deal(List<List<Patient>> groups, List<List<Patient>> halves, Predicate<Patient> matches) {
+        Deque<List<Patient>> dealt = groups.stream()
+                .filter(group -> count(group, matches) > 0)
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        groups.removeIf(group -> count(group, matches) > 0);
+        long[] counts = halves.stream().mapToLong(half -> count(half, matches)).toArray();
+        while (!dealt.isEmpty()) {
+            int half = counts[0] <= counts[1] ? 0 : 1;
+            List<Patient> group = half == 0 ? dealt.removeFirst() : dealt.removeLast();
+            halves.get(half).addAll(group);
+            counts[half] += count(group, matches);
         }
     }
 
-    /**
-     * Holds out the first fifth of the patients in a secret order. It skips those whom a class cannot spare: every class
-     * that is not rare keeps four training patients, as at a site of five.
-     */
-    static PatientSplit of(DenoiserPlan plan) {
-        List<Patient> patients = patients(plan.masks());
-        int[] patientsByClass = new int[plan.run().classes()];
-        patients.forEach(patient -> patient.classes().stream().forEach(k -> patientsByClass[k]++));
-        int min = plan.guard().minPatients();
-        Set<Integer> rare = IntStream.range(0, patientsByClass.length)
-                .filter(k -> patientsByClass[k] < min)
-                .boxed()
-                .collect(Collectors.toSet());
+    private static Predicate<Patient> has(int classIndex) {
+        return patient -> patient.classes().get(classIndex);
+    }
 
-        Set<Patient> heldOut = new HashSet<>();
-        for (Patient patient : inSecretOrder(patients, plan.masks().patients(), plan.siteRandom())) {
-            boolean isSpare = patient.classes().stream().allMatch(k -> rare.contains(k) || patientsByClass[k] >= min);
-            if (isSpare && heldOut.size() < Math.max(1, patients.size() / PARTS)) {
-                heldOut.add(patient);
-                patient.classes().stream().forEach(k -> patientsByClass[k]--);
-            }
+    private static long count(List<Patient> patients, Predicate<Patient> matches) {
+        return patients.stream().filter(matches).count();
+    }
+
+    /** One person in both halves would hide memorisation, so without ids, similar pictures stay together. */
+    private static List<List<Patient>> inseparable(List<Patient> patients, DenoiserPlan plan) {
+        if (plan.run().dataset().hasVolumes() || !plan.masks().patients().isEmpty()) {
+            return patients.stream().map(List::of).toList();
         }
-        return new PatientSplit(
-                patients.stream()
-                        .filter(one -> !heldOut.contains(one))
-                        .map(Patient::masks)
-                        .toList(),
-                patients.stream().filter(heldOut::contains).map(Patient::masks).toList(),
-                new RareClasses(rare, plan.run().classLayout().firstLabelled()));
+        return SimilarPictures.grouped(patients, patient -> plan.masks()
+                .centredDraftSample(patient.masks().get(0))
+                .image());
     }
 
     /** Counts only what the denoiser would see, or the centre could choose a size at which one patient has a class. */
@@ -87,28 +110,23 @@ public record PatientSplit(List<List<String>> trainingPatients, List<List<String
     /**
      * Sorts by keyed hashes of the ids. Without ids it only rotates, because neighbouring files are often of one patient.
      *
-     * @param secret must not depend on the run, or the centre could rotate the held-out patients
+     * @param secret must not depend on the run, or the centre could compare different halves
      */
     private static List<Patient> inSecretOrder(List<Patient> patients, List<String> ids, KeyedRandom secret) {
         List<Patient> ordered = new ArrayList<>(patients);
         if (ids.isEmpty()) {
-            Collections.rotate(ordered, (int) (secret.at("held out", 0).nextDouble() * ordered.size()));
+            Collections.rotate(ordered, (int) (secret.at("halves", 0).nextDouble() * ordered.size()));
         } else {
             ordered.sort(Comparator.comparing(
-                    one -> secret.mark("held out", ids.get(one.firstImage()).getBytes(StandardCharsets.UTF_8)),
+                    one -> secret.mark("halves", ids.get(one.firstImage()).getBytes(StandardCharsets.UTF_8)),
                     Arrays::compare));
         }
         return ordered;
     }
 
-    /** The mask ids of all training patients. */
-    public List<String> training() {
-        return trainingPatients.stream().flatMap(List::stream).toList();
-    }
-
-    /** The mask ids of all held-out patients. */
-    public List<String> heldOut() {
-        return heldOutPatients.stream().flatMap(List::stream).toList();
+    /** The mask ids of all patients of one half, 0 or 1. */
+    public List<String> masksOf(int half) {
+        return halves.get(half).stream().flatMap(List::stream).toList();
     }
 
     private record Patient(int firstImage, List<String> masks, BitSet classes) {}

@@ -38,15 +38,23 @@ public record RareClasses(Set<Integer> indices, int firstLabelled) {
         FloatTensor image = FloatTensor.generate(
                 i -> source[i % plane] < 0 ? 0 : sample.image().at(i / plane * plane + source[i % plane]),
                 sample.image().shape());
-        LabelMap merged = LabelMap.generate(
-                labels.height(), labels.width(), labels.classes(), p -> source[p] < 0 ? 0 : labels.at(source[p]));
         LabelMap unknown = LabelMap.generate(
                 labels.height(),
                 labels.width(),
                 2,
                 p -> sample.unlabelled().isUnknown(p) || indices.contains(labels.at(p)) ? 1 : 0);
         return new TrainingSample(
-                image, merged, new Unlabelled(sample.unlabelled().hosts(), unknown));
+                image, merged(labels), new Unlabelled(sample.unlabelled().hosts(), unknown));
+    }
+
+    /** Merges the rare labelled classes into their surroundings. */
+    LabelMap merged(LabelMap labels) {
+        if (indices.isEmpty()) {
+            return labels;
+        }
+        int[] source = lastKeptPixels(labels);
+        return LabelMap.generate(
+                labels.height(), labels.width(), labels.classes(), p -> source[p] < 0 ? 0 : labels.at(source[p]));
     }
 
     /** For each pixel, the last one up to it in row-major order that has no rare label; −1 if there is none. */

@@ -1,13 +1,16 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -19,48 +22,115 @@ import org.asyndgan.protocol.RunSettings;
  */
 public final class ReconstructionAttack {
 
-    /** About the number of slices that are attacked per group of patients, unless it has more patients. */
-    private static final int SLICES = 32;
+    /** About the number of slices that are attacked per half, unless it has more patients. */
+    private static final int SLICES = 20;
 
-    private static final int MAX_PATIENTS = 128;
-    private static final int ROUNDS = 8;
-    private static final int BATCH_SIZE = 8;
+    private static final int MAX_PATIENTS = 64;
+    private static final int KEPT_RECONSTRUCTIONS = 4;
+    private static final NoiseSchedule SCHEDULE = NoiseSchedule.karras(8);
 
-    private ReconstructionAttack() {}
+    /** Keeps an error positive and finite. It is far below the square of one grey level. */
+    private static final double EPSILON = 1e-6;
+
+    private final List<Reconstruction> seen = new ArrayList<>();
+    private final List<Reconstruction> unseen = new ArrayList<>();
+    private final List<Mean> gaps = new ArrayList<>();
+    private final CopyFinder copies;
+    private double closestSeen;
+    private double closestUnseen;
+
+    /** Attacks the patients of each half in both halves. */
+    ReconstructionAttack(RunSettings run, SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
+        this.copies = copies;
+        for (int half = 0; half < PatientSplit.HALVES; half++) {
+            List<List<DraftSlice>> patients =
+                    targets(run, denoiser.slices(), split.halves().get(half));
+            List<Reconstruction> byOwn = reconstruct(denoiser.half(half), LazyList.concat(patients));
+            List<Reconstruction> byOther = reconstruct(denoiser.half(1 - half), LazyList.concat(patients));
+            seen.addAll(byOwn);
+            unseen.addAll(byOther);
+            gaps.add(gap(patients, byOwn.iterator(), byOther.iterator()));
+            // If the masks say little, the other half may reproduce one of its own patients, which is no baseline.
+            closestSeen = Math.max(closestSeen, closest(byOwn, split.masksOf(1 - half)));
+            closestUnseen = Math.max(closestUnseen, closest(byOther, split.masksOf(1 - half)));
+        }
+    }
+
+    /** The halves count equally, so it cancels if one of them is simply the better network. */
+    MemorisationCheck check() {
+        return new MemorisationCheck(
+                gaps.get(0).averagedWith(gaps.get(1)),
+                errorRatio(seen, unseen),
+                closestSeen,
+                closestUnseen,
+                countCopies(seen, copies));
+    }
+
+    /** The few best reconstructions, best first. */
+    List<Reconstruction> best() {
+        return seen.stream()
+                .sorted(Comparator.comparingDouble(Reconstruction::correlation).reversed())
+                .limit(KEPT_RECONSTRUCTIONS)
+                .toList();
+    }
 
     /** Chooses at most {@code max} evenly spaced targets; only slices with a label, if there are any. */
-    public static List<TrainingSample> targets(RunSettings run, List<TrainingSample> slices, int max) {
-        return targets(run, IntStream.range(0, slices.size()).boxed().toList(), slices::get, max).stream()
-                .map(slices::get)
+    public static List<DraftSlice> targets(RunSettings run, List<DraftSlice> slices, int max) {
+        List<Integer> labelled = IntStream.range(0, slices.size())
+                .filter(i -> DenoiserData.hasLabel(run, slices.get(i).sample().labels()))
+                .boxed()
+                .toList();
+        return labelled.isEmpty()
+                ? List.copyOf(EvenlySpaced.of(slices, max))
+                : EvenlySpaced.of(labelled, max).stream().map(slices::get).toList();
+    }
+
+    /** Chooses equally many slices of each patient, given their mask ids. Rare classes are unknown in them. */
+    static List<List<DraftSlice>> targets(RunSettings run, DraftSlices slices, List<List<String>> patients) {
+        return EvenlySpaced.of(patients, MAX_PATIENTS).stream()
+                .map(ids -> targets(run, slices.real(ids), Math.max(1, SLICES / patients.size())).stream()
+                        .map(slice -> slice.with(slices.rare().hiddenInMask(slice.sample())))
+                        .toList())
                 .toList();
     }
 
-    private static <T> List<T> targets(RunSettings run, List<T> keys, Function<T, TrainingSample> slices, int max) {
-        List<T> labelled = keys.stream()
-                .filter(key -> DenoiserData.hasLabel(run, slices.apply(key).labels()))
-                .toList();
-        return EvenlySpaced.of(labelled.isEmpty() ? keys : labelled, max);
+    private static List<Reconstruction> reconstruct(SliceDenoiser denoiser, List<DraftSlice> targets) {
+        return Reconstruction.of(targets, FloatTensor.stack(denoiser.generate(targets, SCHEDULE, FloatTensor::zeros)));
     }
 
-    /** Reconstructs equally many slices of each patient, given their mask ids.  */
-    static List<Reconstruction> of(RunSettings run, SliceDenoiser denoiser, List<List<String>> patients) {
-        int slicesPerPatient = Math.max(1, SLICES / patients.size());
-        List<String> ids = EvenlySpaced.of(patients, MAX_PATIENTS).stream()
-                .flatMap(own -> targets(run, own, denoiser.masks()::draftSample, slicesPerPatient).stream())
-                .toList();
-        List<Reconstruction> reconstructions = new ArrayList<>();
-        for (int first = 0; first < ids.size(); first += BATCH_SIZE) {
-            List<String> part = ids.subList(first, Math.min(ids.size(), first + BATCH_SIZE));
-            List<TrainingSample> real = part.stream()
-                    .map(denoiser.masks()::draftSample)
-                    .map(denoiser.rare()::hiddenInMask)
-                    .toList();
-            FloatTensor images = denoiser.reconstruct(real, ROUNDS);
-            for (int row = 0; row < real.size(); row++) {
-                reconstructions.add(new Reconstruction(part.get(row), real.get(row), images.row(row)));
+    private static Mean gap(
+            List<List<DraftSlice>> patients, Iterator<Reconstruction> byOwn, Iterator<Reconstruction> byOther) {
+        double[] gaps = new double[patients.size()];
+        for (int patient = 0; patient < gaps.length; patient++) {
+            int slices = patients.get(patient).size();
+            for (int slice = 0; slice < slices; slice++) {
+                gaps[patient] += (byOwn.next().correlation() - byOther.next().correlation()) / slices;
             }
         }
-        return reconstructions;
+        return Mean.of(gaps);
+    }
+
+    private double closest(List<Reconstruction> reconstructions, List<String> withoutMasks) {
+        return reconstructions.stream()
+                .mapToDouble(one -> copies.closest(one.real().withImage(one.image()), one.mask(), withoutMasks))
+                .max()
+                .orElseThrow();
+    }
+
+    /** How many times larger the squared error of the detail is for unseen slices, relative to their real detail. */
+    public static double errorRatio(List<Reconstruction> seen, List<Reconstruction> unseen) {
+        return relativeError(unseen) / relativeError(seen);
+    }
+
+    private static double relativeError(List<Reconstruction> reconstructions) {
+        double error = EPSILON;
+        double detail = EPSILON;
+        for (Reconstruction one : reconstructions) {
+            FloatTensor expected = one.detail(one.real().image());
+            error += Math.pow(one.detail(one.image()).plus(-1, expected).norm(), 2);
+            detail += expected.dot(expected);
+        }
+        return error / detail;
     }
 
     /** Counts the reconstructions that the copy check takes for a copy of any real image. */
@@ -68,11 +138,6 @@ public final class ReconstructionAttack {
         return reconstructions.stream()
                 .filter(one -> finder.isCopy(one.real().withImage(one.image()), one.mask()))
                 .count();
-    }
-
-    /** Returns the image minus its class means, and 0 in unknown pixels. */
-    static FloatTensor detail(TrainingSample sample) {
-        return sample.unlabelled().blanked(sample.image().plus(-1, sample.classMeans()), 0);
     }
 
     /**
@@ -83,14 +148,19 @@ public final class ReconstructionAttack {
      */
     public record Reconstruction(String mask, TrainingSample real, FloatTensor image) {
 
+        /** Pairs real slices with the rows of [B, C, N, N]. */
+        public static List<Reconstruction> of(List<DraftSlice> real, FloatTensor images) {
+            return IntStream.range(0, real.size())
+                    .mapToObj(row -> new Reconstruction(
+                            real.get(row).mask(), real.get(row).sample(), images.row(row)))
+                    .toList();
+        }
+
         /** The correlation of the two images' detail, in [−1, 1]; 0 if one has none. */
         public double correlation() {
             FloatTensor expected = detail(real.image());
             FloatTensor actual = detail(image);
-            double product = 0;
-            for (int i = 0; i < expected.size(); i++) {
-                product += (double) expected.at(i) * actual.at(i);
-            }
+            double product = expected.dot(actual);
             return product == 0 ? 0 : product / (expected.norm() * actual.norm());
         }
 
@@ -99,33 +169,9 @@ public final class ReconstructionAttack {
             return real.image().beside(image);
         }
 
+        /** Returns an image minus its class means, and 0 in unknown pixels. */
         private FloatTensor detail(FloatTensor of) {
-            return ReconstructionAttack.detail(real.withImage(of));
-        }
-    }
-
-    /**
-     * How well a group of slices was reconstructed.
-     *
-     * @param correlation the mean {@link Reconstruction#correlation}
-     * @param error the squared error of the detail, divided by the squared real detail; 1 for images without detail
-     */
-    public record Score(double correlation, double error) {
-
-        /** Keeps the error positive and finite. It is far below the square of one grey level. */
-        private static final double EPSILON = 1e-6;
-
-        public static Score of(List<Reconstruction> reconstructions) {
-            double correlation = 0;
-            double error = EPSILON;
-            double detail = EPSILON;
-            for (Reconstruction one : reconstructions) {
-                FloatTensor expected = one.detail(one.real().image());
-                correlation += one.correlation() / reconstructions.size();
-                error += Math.pow(one.detail(one.image()).plus(-1, expected).norm(), 2);
-                detail += Math.pow(expected.norm(), 2);
-            }
-            return new Score(correlation, error / detail);
+            return real.unlabelled().blanked(of.plus(-1, real.withImage(of).classMeans()), 0);
         }
     }
 }

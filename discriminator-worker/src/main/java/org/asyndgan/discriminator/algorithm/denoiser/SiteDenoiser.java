@@ -8,7 +8,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.gradient.Responder;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
 import org.asyndgan.protocol.SiteGradient;
@@ -73,7 +72,7 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
         if (step >= run.draftSteps()) {
             return Optional.of("is a draft batch of step " + step + ", but the draft ends at step " + run.draftSteps());
         }
-        return loaded.get().denoiser().masks().faultOf(batch, run.draftBatchShape());
+        return loaded.get().denoiser().slices().masks().faultOf(batch, run.draftBatchShape());
     }
 
     /** Returns the batch with the denoised images, because an attacker need not send back what it has reconstructed. */
@@ -106,7 +105,7 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
     private Denoised denoise(SyntheticBatch batch) {
         if (latest.isEmpty() || !latest.get().batch().equals(batch)) {
             SliceDenoiser denoiser = loaded.orElseThrow().denoiser();
-            List<TrainingSample> noisy = denoiser.masks().draftSamplesOf(batch.masks(), batch.noisyImages());
+            List<DraftSlice> noisy = denoiser.slices().of(batch);
             float[] sigmas = new float[batch.size()];
             for (int row = 0; row < sigmas.length; row++) {
                 sigmas[row] = batch.noise().get(row).sigma();
@@ -137,5 +136,5 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
 
     private record Loaded(RunSettings run, SliceDenoiser denoiser, long fingerprint) {}
 
-    private record Denoised(SyntheticBatch batch, List<TrainingSample> noisy, FloatTensor images) {}
+    private record Denoised(SyntheticBatch batch, List<DraftSlice> noisy, FloatTensor images) {}
 }

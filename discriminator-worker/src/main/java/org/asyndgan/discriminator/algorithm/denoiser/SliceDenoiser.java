@@ -1,11 +1,12 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
@@ -13,80 +14,103 @@ import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.diffusion.NoisyBatch;
 
 /**
- * A denoising network applied to one site's slices. Closing it closes the network. Not thread-safe.
+ * The mean of some denoising networks, applied to one site's slices. Closing it closes them. Not thread-safe.
  *
  * <p>A channel that the site lacks is black and free of noise in every input. Such channels, unknown pixels and rare classes
  * have no weight in any error.
  *
- * @param means of the patients that the network trains on
+ * @param networks both halves of the site's denoiser, or one of them
+ * @param means of all the site's patients
  */
-public record SliceDenoiser(DenoisingNetwork network, ClassMeans means, RareClasses rare, SharedMasks masks)
+public record SliceDenoiser(List<DenoisingNetwork> networks, ClassMeans means, DraftSlices slices)
         implements AutoCloseable {
 
-    /** Returns D(x) for the samples' images x, which have noise of these levels, as [B, C, N, N]. It is not clipped. */
-    public FloatTensor denoise(List<TrainingSample> noisy, float[] sigmas) {
-        return network.denoise(input(images(noisy), sigmas, oneHot(noisy)));
+    /** Returns a view of one half, 0 or 1. Do not close it. */
+    public SliceDenoiser half(int half) {
+        return new SliceDenoiser(List.of(networks.get(half)), means, slices);
     }
 
-    /** Adds noise to real samples, and returns the mean squared error of denoising them. */
-    public double error(List<TrainingSample> real, float[] sigmas, RandomGenerator random) {
-        FloatTensor clean = images(real);
-        FloatTensor denoised = network.denoise(input(noisy(clean, sigmas, random), sigmas, oneHot(real)));
-        return Math.pow(whereKnown(denoised.plus(-1, clean), real, 0).norm(), 2) / clean.size();
+    /** Sets the weights, [networks, parameters]. */
+    void assign(FloatTensor weights) {
+        for (int half = 0; half < networks.size(); half++) {
+            networks.get(half).parameters().assign(weights.rows(half, half + 1).toArray());
+        }
     }
 
-    /** Adds the gradient of the training loss on real samples to the network's, and returns the loss. */
-    double learn(List<TrainingSample> real, float[] classWeights, RandomGenerator random) {
-        FloatTensor clean = images(real);
-        FloatTensor oneHot = oneHot(real);
+    /** Returns D(x) for the slices' images x, which have noise of these levels, as [B, C, N, N]. It is not clipped. */
+    public FloatTensor denoise(List<DraftSlice> noisy, float[] sigmas) {
+        return denoise(conditions(noisy).with(DraftSlice.images(noisy), sigmas));
+    }
+
+    private FloatTensor denoise(NoisyBatch batch) {
+        NoisyBatch input = blanked(batch);
+        return networks.stream()
+                .map(network -> network.denoise(input))
+                .reduce((sum, next) -> sum.plus(1, next))
+                .orElseThrow()
+                .times(1.0 / networks.size());
+    }
+
+    /** Adds the gradient of the training loss on real slices to that of one half, and returns the loss. */
+    double learn(int half, List<DraftSlice> real, float[] classWeights, RandomGenerator random) {
+        FloatTensor clean = DraftSlice.images(real);
+        NoisyBatch conditions = conditions(real);
         float[] sigmas = Diffusion.trainingLevels(random, real.size());
-        FloatTensor perPixel = Diffusion.pixelWeights(oneHot, classWeights);
+        FloatTensor perPixel = Diffusion.pixelWeights(conditions.masks(), classWeights);
         FloatTensor weights = perPixel;
         while (weights.dim(1) < clean.dim(1)) {
             weights = FloatTensor.concatChannels(weights, perPixel);
         }
-        return network.accumulateGradients(
-                input(noisy(clean, sigmas, random), sigmas, oneHot), clean, whereKnown(weights, real, 0));
+        FloatTensor noisy = Diffusion.addNoise(clean, sigmas, Diffusion.noise(random, clean.shape()));
+        return networks.get(half)
+                .accumulateGradients(blanked(conditions.with(noisy, sigmas)), clean, whereKnown(weights, real, 0));
     }
 
-    /** Runs the sampler without noise on each sample's mask, without looking at its image. [B, C, N, N] in [−1, 1]. */
-    FloatTensor reconstruct(List<TrainingSample> samples, int rounds) {
-        FloatTensor noNoise = FloatTensor.zeros(images(samples).shape());
-        return NoiseSchedule.karras(rounds)
-                .sample(network, oneHot(samples), new int[samples.size()], means, (round, sigma) -> noNoise);
+    /**
+     * Generates an image [C, N, N] in [−1, 1] for each slice's mask and context, without looking at its image.
+     *
+     * @param noise returns the sampler's noise in a given shape
+     */
+    List<FloatTensor> generate(List<DraftSlice> targets, NoiseSchedule schedule, Function<int[], FloatTensor> noise) {
+        List<FloatTensor> images = new ArrayList<>();
+        for (List<DraftSlice> batch : LazyList.partition(targets, DenoiserData.BATCH_SIZE)) {
+            NoisyBatch conditions = conditions(batch);
+            FloatTensor sampled = schedule.sample(
+                    this::denoise,
+                    conditions,
+                    (round, sigma) -> noise.apply(conditions.images().shape()));
+            IntStream.range(0, batch.size())
+                    .forEach(row -> images.add(slices.masks().blanked(sampled.row(row), -1)));
+        }
+        return images;
     }
 
-    /** Overwrites the channels that the site lacks, and each sample's unknown pixels and rare classes, in [B, C, N, N]. */
-    public FloatTensor whereKnown(FloatTensor maps, List<TrainingSample> samples, float elsewhere) {
-        FloatTensor present = masks.blanked(maps, elsewhere);
-
-        return FloatTensor.stack(IntStream.range(0, samples.size())
-                .mapToObj(
-                        row -> rare.hiddenInMask(samples.get(row)).unlabelled().blanked(present.row(row), elsewhere))
+    /** Overwrites the channels that the site lacks, and each slice's unknown pixels and rare classes, in [B, C, N, N]. */
+    public FloatTensor whereKnown(FloatTensor maps, List<DraftSlice> rows, float elsewhere) {
+        FloatTensor present = slices.masks().blanked(maps, elsewhere);
+        return FloatTensor.stack(IntStream.range(0, rows.size())
+                .mapToObj(row -> slices.rare()
+                        .hiddenInMask(rows.get(row).sample())
+                        .unlabelled()
+                        .blanked(present.row(row), elsewhere))
                 .toList());
     }
 
-    private NoisyBatch input(FloatTensor noisy, float[] sigmas, FloatTensor oneHot) {
-        return new NoisyBatch(masks.blanked(noisy, -1), sigmas, oneHot, new int[sigmas.length], means);
+    private NoisyBatch blanked(NoisyBatch batch) {
+        return batch.with(slices.masks().blanked(batch.images(), -1), batch.sigmas());
     }
 
-    private static FloatTensor noisy(FloatTensor clean, float[] sigmas, RandomGenerator random) {
-        return Diffusion.addNoise(clean, sigmas, Diffusion.noise(random, clean.shape()));
-    }
-
-    /** Stacks the samples' images to [B, C, H, W]. */
-    public static FloatTensor images(List<TrainingSample> samples) {
-        return FloatTensor.stack(samples.stream().map(TrainingSample::image).toList());
-    }
-
-    private FloatTensor oneHot(List<TrainingSample> samples) {
-        return FloatTensor.stack(samples.stream()
-                .map(sample -> rare.hiddenInMask(sample).labels().oneHot())
+    private NoisyBatch conditions(List<DraftSlice> rows) {
+        FloatTensor masks = FloatTensor.stack(rows.stream()
+                .map(slice -> slices.rare().merged(slice.sample().labels()).oneHot())
                 .toList());
+        FloatTensor context =
+                FloatTensor.stack(rows.stream().map(DraftSlice::context).toList());
+        return NoisyBatch.ofMeans(masks, context, new int[rows.size()], means);
     }
 
     @Override
     public void close() {
-        network.close();
+        networks.forEach(DenoisingNetwork::close);
     }
 }

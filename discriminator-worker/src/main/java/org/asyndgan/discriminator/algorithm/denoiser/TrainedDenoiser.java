@@ -13,7 +13,8 @@ import org.asyndgan.nn.diffusion.ClassMeans;
  *
  * @param steps the number of steps that were trained
  * @param keptStep the step of the weights, at most {@code steps}
- * @param closest the best reconstructions of training patients, best first
+ * @param weights of both halves, [2, parameters]
+ * @param closest the best reconstructions of patients by the half that has trained on them, best first
  */
 public record TrainedDenoiser(
         long steps,
@@ -26,6 +27,10 @@ public record TrainedDenoiser(
 
     public TrainedDenoiser {
         closest = List.copyOf(closest);
+    }
+
+    static FloatTensor inHalves(float[] weights) {
+        return FloatTensor.adopt(weights, PatientSplit.HALVES, weights.length / PatientSplit.HALVES);
     }
 
     /** Identifies the weights; never 0. */

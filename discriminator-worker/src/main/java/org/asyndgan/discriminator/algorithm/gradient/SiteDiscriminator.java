@@ -161,7 +161,8 @@ public final class SiteDiscriminator implements Responder {
     }
 
     private void descend() {
-        optimizer.step(Math.max(MIN_LEARNING_RATE, run.discriminatorRate().at(answers, run.steps())));
+        optimizer.step(Math.max(
+                MIN_LEARNING_RATE, run.discriminatorRate().at(answers, run.expectedGradients(masks.images()))));
         ahead = Optional.empty();
         prepared = Optional.empty();
         steps++;

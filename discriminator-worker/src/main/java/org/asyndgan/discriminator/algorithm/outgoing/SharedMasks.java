@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -31,6 +30,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
@@ -383,8 +383,8 @@ public final class SharedMasks {
 
     /** Like {@link #draftSample}, but cropped at the centre, so that similar images give similar samples. */
     public TrainingSample centredDraftSample(String mask) {
-        return asTrainedOn(dataset.centredSample(views.get(mask).caseIndex()))
-                .transformed(run.draftGrid()::of, run.draftGrid()::of);
+        DraftGrid grid = draftGrid(new MaskUse(mask, 0));
+        return asTrainedOn(dataset.centredSample(views.get(mask).caseIndex())).transformed(grid::of, grid::of);
     }
 
     /** See {@link SiteDataset#isCropped}. */
@@ -400,8 +400,8 @@ public final class SharedMasks {
     private TrainingSample readDraftSample(String mask) {
         View view = views.get(mask);
         FloatTensor image = dataset.sample(view.caseIndex(), view.seed()).image();
-        return draftSampleOf(
-                new MaskUse(mask, 0), run.draftGrid().of(mirrored(view, whole()).of(image)));
+        var use = new MaskUse(mask, 0);
+        return draftSampleOf(use, draftGrid(use).of(image));
     }
 
     /** Each image of a draft batch, [B, C, N, N], with its whole mask at the draft's size. Missing channels are blank. */
@@ -411,13 +411,27 @@ public final class SharedMasks {
                 .toList();
     }
 
-    /** Flips a mask before resampling it, as the centre does. */
     private TrainingSample draftSampleOf(MaskUse use, FloatTensor image) {
         View view = views.get(use.mask());
         LabelMap mask = mask(view, whole());
         Unlabelled unknown = unknownToGan(unlabelled(view, whole()), mask);
-        UnaryOperator<LabelMap> toDraft = labels -> run.draftGrid().of(new Dihedral(use.flip()).of(labels));
-        return new TrainingSample(dataset.blanked(image, -1), toDraft.apply(mask), unknown.transformed(toDraft));
+        DraftGrid grid = draftGrid(use);
+        return new TrainingSample(dataset.blanked(image, -1), grid.of(mask), unknown.transformed(grid::of));
+    }
+
+    private DraftGrid draftGrid(MaskUse use) {
+        return run.draftGrid(dataset.fieldOfView(views.get(use.mask()).caseIndex()), new Dihedral(use.flip()));
+    }
+
+    /** The place of a mask in its volume, if that is shared. */
+    public Optional<SlicePosition> positionOf(String mask) {
+        return views.get(mask).slice();
+    }
+
+    /** Returns a mask at the draft's size, by {@link DraftGrid#nearest}. */
+    public LabelMap coarseMask(String mask) {
+        View view = views.get(mask);
+        return draftGrid(new MaskUse(mask, 0)).nearest(dataset.mask(view.caseIndex(), view.seed(), whole()));
     }
 
     /** Returns why a batch does not fit this shape and these masks, as a phrase that follows "the batch". */

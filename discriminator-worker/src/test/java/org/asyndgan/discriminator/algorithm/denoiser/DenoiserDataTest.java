@@ -8,6 +8,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.fixture.MaskOverlap;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Warp;
 import org.junit.jupiter.api.Test;
 
 class DenoiserDataTest {
@@ -21,7 +22,10 @@ class DenoiserDataTest {
         double overlap = 0;
 
         for (int i = 0; i < 20; i++) {
-            TrainingSample warped = DenoiserData.warped(sample, random);
+            Warp warp = DenoiserData.warp(64, random);
+            DraftSlice slice = new DraftSlice("", sample, sample.image()).transformed(warp::bicubic, warp::majority);
+            TrainingSample warped = slice.sample();
+            assertThat(slice.context()).isEqualTo(warped.image());
             LabelMap bright = LabelMap.generate(64, 64, 2, p -> warped.image().at(p) > 0 ? 1 : 0);
             assertThat(MaskOverlap.dice(warped.labels(), bright)).isGreaterThan(0.98);
             overlap += MaskOverlap.dice(warped.labels(), labels) / 20;

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
-import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck.Scores;
-import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Score;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.imaging.dataset.PngFile;
@@ -65,19 +64,20 @@ class DenoiserTrainingTest {
         TrainedDenoiser trained = training.passed().orElseThrow();
         assertThat(trained.steps()).isLessThan(5000);
         assertThat(trained.keptStep()).isLessThan(trained.steps());
-        assertThat(trained.check().checked().training().correlation()).isLessThan(0.25);
+        assertThat(trained.keptStep()).isGreaterThanOrEqualTo(trained.steps() - 100);
+        assertThat(trained.closest().get(0).correlation()).isLessThan(0.7);
     }
 
     @Test
-    void fallsBackToStepFiftyIfTheBaselineItselfFails() {
-        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 100), patients(10)))) {
+    void keepsTheWeightsFromJustBeforeAFailure() {
+        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 75), patients(20)))) {
             while (!trainer.isStopped()) {
                 trainer.train();
             }
             Snapshot<GuardedTrainer.State> trained = trainer.snapshot();
-            float[] broken = trained.tensor("checkpoint.100").clone();
+            float[] broken = trained.tensor("checkpoint.75").clone();
             Arrays.fill(broken, Float.NaN);
-            trainer.restore(trained.with("checkpoint.100", () -> broken));
+            trainer.restore(trained.with("checkpoint.75", () -> broken));
 
             TrainedDenoiser kept = Stream.generate(trainer::check)
                     .flatMap(Optional::stream)
@@ -91,7 +91,7 @@ class DenoiserTrainingTest {
 
     @Test
     void resumesAfterAKillWithTheSameResult() {
-        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(10));
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(30));
         TrainedDenoiser undisturbed = DenoiserTraining.completed(plan).passed().orElseThrow();
 
         try (DenoiserTraining killed = open(plan)) {
@@ -137,31 +137,80 @@ class DenoiserTrainingTest {
     }
 
     @Test
-    void holdsOutTheSameFifthInEveryRunAndLimitsTheWidth() {
+    void hasTheSameHalvesInEveryRunAndLimitsTheWidth() {
         DenoiserPlan first = plan(RUN, patients(11));
         DenoiserPlan second = plan(RUN.with(Map.of("seed", 2, "name", "other", "draft.width", 256)), patients(11));
 
-        assertThat(first.split().heldOut())
-                .hasSize(2)
-                .doesNotContainAnyElementsOf(first.split().training());
-        assertThat(first.split().training()).hasSize(9);
+        assertThat(first.split().masksOf(0)).hasSizeBetween(5, 6);
+        assertThat(Stream.of(0, 1).flatMap(half -> first.split().masksOf(half).stream()))
+                .containsExactlyInAnyOrderElementsOf(first.masks().ids());
         assertThat(second.split()).isEqualTo(first.split());
         assertThat(second.architecture().width()).isEqualTo(64);
     }
 
     @Test
-    void learnsNothingFromHeldOutPatients() {
-        DenoiserPlan plan = plan(RUN, patients(5));
-        int heldOut = plan.masks().idsOfCases().indexOf(plan.split().heldOut());
-        var others = new ArrayList<>(patients(5));
-        others.set(heldOut, SmallSite.patient(99));
+    void eachHalfTrainsOnlyOnItsOwnPatients() {
+        DenoiserPlan plan = plan(RUN, patients(6));
+        var data = new DenoiserData(RUN, plan.masks(), plan.split());
 
-        TrainedDenoiser first = DenoiserTraining.completed(plan).result().orElseThrow();
-        TrainedDenoiser second =
-                DenoiserTraining.completed(plan(RUN, others)).result().orElseThrow();
+        for (int half = 0; half < 2; half++) {
+            assertThat(data.batch(half, new SplittableRandom(1), true))
+                    .extracting(DraftSlice::mask)
+                    .isSubsetOf(plan.split().masksOf(half));
+        }
+    }
 
-        assertThat(second.weights()).isEqualTo(first.weights());
-        assertThat(second.means()).isEqualTo(first.means());
+    @Test
+    void answersWithTheMeanOfItsHalves() {
+        DenoiserPlan plan = plan(RUN, patients(6));
+
+        try (SliceDenoiser both =
+                plan.open(DenoiserTraining.completed(plan).result().orElseThrow())) {
+            List<DraftSlice> slice = both.slices().all().subList(0, 1);
+            FloatTensor first = both.half(0).denoise(slice, new float[] {1});
+            FloatTensor second = both.half(1).denoise(slice, new float[] {1});
+
+            assertThat(first).isNotEqualTo(second);
+            assertThat(both.denoise(slice, new float[] {1}))
+                    .isEqualTo(first.plus(1, second).times(0.5));
+        }
+    }
+
+    @Test
+    void keepsFramesThatShareNoDetailInOneHalf() {
+        // Frame i shows person i % 6, under speckle that is stronger than the texture.
+        var random = new SplittableRandom(1);
+        List<TrainingSample> frames = IntStream.range(0, 30)
+                .mapToObj(i -> SmallSite.patient(i % 6))
+                .map(one -> one.withImage(FloatTensor.generate(
+                        p -> 0.5 * one.image().at(p) + random.nextDouble(-0.3, 0.3), 1, SIDE, SIDE)))
+                .toList();
+        DenoiserPlan plan = plan(RUN, frames);
+
+        assertThat(plan.split().halves().get(0).stream()
+                        .map(ids -> plan.masks().idsOfCases().indexOf(ids) % 6)
+                        .distinct())
+                .hasSize(3);
+    }
+
+    @Test
+    void usesNoDenoiserWhoseImagesDoNotShowTheirMasksAlsoAfterARestart() {
+        // The class has the background's mean and differs only by stripes, which five steps cannot learn.
+        List<TrainingSample> striped = patients(12).stream()
+                .map(one -> one.withImage(FloatTensor.generate(
+                        p -> one.image().at(p) + 0.4 + one.labels().at(p) * (p % 2 - 1.3), 1, SIDE, SIDE)))
+                .toList();
+        RunSettings checked = RUN.with("draft.unchecked", false);
+
+        for (int start = 0; start < 2; start++) {
+            try (DenoiserTraining training = finish(open(plan(checked, striped)))) {
+                assertThat(training.verdict()).as(training.description()).isEqualTo(DenoiserVerdict.POOR_STYLE);
+                assertThat(training.passed()).isEmpty();
+            }
+        }
+        assertThat(DenoiserTraining.completed(plan(RUN, striped)).passed()).isPresent();
+        assertThat(DenoiserTraining.completed(plan(checked, patients(12))).passed())
+                .isPresent();
     }
 
     @Test
@@ -173,9 +222,9 @@ class DenoiserTrainingTest {
         DenoiserPlan plan = plan(RUN, samples);
         var data = new DenoiserData(RUN, plan.masks(), plan.split());
 
-        try (SliceDenoiser denoiser = plan.open(data.means(), plan.split().rare())) {
+        try (SliceDenoiser denoiser = plan.open(data.means(), data.slices())) {
             var random = new SplittableRandom(1);
-            assertThat(denoiser.learn(data.batch(random, true), data.classWeights(), random))
+            assertThat(denoiser.learn(0, data.batch(0, random, true), data.classWeights(), random))
                     .isZero();
             assertThat(data.means().values().norm()).isZero();
         }
@@ -200,19 +249,12 @@ class DenoiserTrainingTest {
     }
 
     @Test
-    void measuresEachGapAgainstACappedBaseline() {
-        // A gap of 0.15 passes if 0.08 of it was there from the start, but a gap of 0.35 never does.
-        assertThat(check(0.15, 0.00, 1, 1).passes()).isFalse();
-        assertThat(check(0.15, 0.08, 1, 1).passes()).isTrue();
-        assertThat(check(0.25, 0.21, 1, 1).passes()).isTrue();
-        assertThat(check(0.35, 0.35, 1, 1).passes()).isFalse();
-        // Easy held-out patients do not hide memorisation.
-        assertThat(check(0.05, -0.10, 1, 1).passes()).isFalse();
-        // Errors: 1.4 / 1.2 is within 1.25, and 2 / 1.25 is not.
-        assertThat(check(0, 0, 1.4, 1).passes()).isFalse();
-        assertThat(check(0, 0, 1.4, 1.2).passes()).isTrue();
-        assertThat(check(0, 0, 2, 2).passes()).isFalse();
-        assertThat(check(Double.NaN, 0, 1, 1).passes()).isFalse();
+    void anUncertainGapMustBeSmaller() {
+        assertThat(check(Mean.of(0.15, 0.15), 1).passes()).isTrue();
+        // The same mean, with a standard error of 0.05.
+        assertThat(check(Mean.of(0.10, 0.20), 1).passes()).isFalse();
+        assertThat(check(Mean.of(Double.NaN), 1).passes()).isFalse();
+        assertThat(check(Mean.of(0), 1.6).passes()).isFalse();
     }
 
     @Test
@@ -224,25 +266,24 @@ class DenoiserTrainingTest {
         assertThat(withClosest(0.9, 0.9, 1).passes()).isFalse();
     }
 
-    private static MemorisationCheck withClosest(double training, double heldOut, long copies) {
-        var scores = new Scores(new Score(0.3, 0.9), new Score(0.3, 0.9), training, heldOut, copies);
-        return new MemorisationCheck(scores, scores);
+    private static MemorisationCheck withClosest(double seen, double unseen, long copies) {
+        return new MemorisationCheck(Mean.of(0), 1, seen, unseen, copies);
     }
 
     @Test
-    void trainsNothingIfTheHeldOutImagesAreMirroredTrainingImages() {
+    void trainsNothingIfOneHalfMirrorsTheOther() {
         var twice = new ArrayList<>(patients(5));
         patients(5).forEach(one -> twice.add(one.transformed(Dihedral.LEFT_RIGHT::of, Dihedral.LEFT_RIGHT::of)));
 
         DenoiserTraining training = DenoiserTraining.completed(plan(RUN, twice));
 
-        assertThat(training.verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HOLD_OUT);
+        assertThat(training.verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HALVES);
         assertThat(training.result()).isEmpty();
         assertThat(training.description()).contains("manifest.csv");
     }
 
     @Test
-    void randomCropsDoNotHideThatTheHeldOutImagesAreDuplicates(@TempDir Path site) {
+    void randomCropsDoNotHideThatTheHalvesAreDuplicates(@TempDir Path site) {
         // These pictures are too small to be grouped.
         for (int i = 0; i < 10; i++) {
             PngFile.write(
@@ -257,25 +298,11 @@ class DenoiserTrainingTest {
         SiteDataset images = SiteDataset.load(SiteFolder.open(site).named("mercy"), run.classTable(), run.dataset());
         DenoiserPlan plan = LocalSite.denoiserPlan(run, SharedMasks.of(run, images, new byte[16]), new byte[16]);
 
-        assertThat(DenoiserTraining.completed(plan).verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HOLD_OUT);
+        assertThat(DenoiserTraining.completed(plan).verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HALVES);
     }
 
-    @Test
-    void probesFaintImagesWithLessNoise() {
-        List<TrainingSample> faint = patients(5).stream()
-                .map(one -> one.withImage(one.image().times(0.25)))
-                .toList();
-
-        try (var trainer = new GuardedTrainer(plan(RUN, faint))) {
-            // The texture's deviation is 0.25 * 0.4 / √3, and the full contrast is 0.25.
-            assertThat(trainer.noiseScale()).isBetween(0.21f, 0.25f);
-        }
-    }
-
-    private static MemorisationCheck check(double gap, double baselineGap, double ratio, double baselineRatio) {
-        return new MemorisationCheck(
-                new Scores(new Score(0.3 + gap, 0.5), new Score(0.3, 0.5 * ratio), 0, 0, 0),
-                new Scores(new Score(0.3 + baselineGap, 0.5), new Score(0.3, 0.5 * baselineRatio), 0, 0, 0));
+    private static MemorisationCheck check(Mean gap, double errorRatio) {
+        return new MemorisationCheck(gap, errorRatio, 0, 0, 0);
     }
 
     private DenoiserTraining open(DenoiserPlan plan) {

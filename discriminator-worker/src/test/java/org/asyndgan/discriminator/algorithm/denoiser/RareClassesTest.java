@@ -40,14 +40,14 @@ class RareClassesTest {
     }
 
     @Test
-    void theHoldOutLeavesFourTrainingPatientsOfAClass() {
+    void eachHalfGetsItsShareOfAClass() {
         for (int first = 0; first < 20; first += 5) {
             DenoiserPlan plan = site(20, first, 5, 1);
 
-            assertThat(plan.split().heldOut()).hasSize(4);
-            assertThat(plan.split().training())
+            assertThat(plan.split().masksOf(0)).hasSizeBetween(8, 12);
+            assertThat(plan.split().masksOf(0))
                     .filteredOn(id -> plan.masks().draftSample(id).labels().histogram()[CYST] > 0)
-                    .hasSizeGreaterThanOrEqualTo(4);
+                    .hasSizeBetween(2, 3);
         }
     }
 

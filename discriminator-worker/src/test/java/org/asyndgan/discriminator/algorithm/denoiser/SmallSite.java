@@ -23,13 +23,22 @@ public final class SmallSite {
 
     public static final int SIDE = 16;
     public static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
-            "steps", 20,
-            "image.size", SIDE,
-            "discriminator.kind", "PATCH",
-            "discriminator.width", 2,
-            "draft.width", 8,
-            "draft.steps", 10,
-            "draft.siteSteps", 5));
+            "steps",
+            20,
+            "image.size",
+            SIDE,
+            "discriminator.kind",
+            "PATCH",
+            "discriminator.width",
+            2,
+            "draft.unchecked",
+            true,
+            "draft.width",
+            8,
+            "draft.steps",
+            10,
+            "draft.siteSteps",
+            5));
 
     private SmallSite() {}
 

@@ -91,7 +91,17 @@ class SiteDiscriminatorTest {
     @Test
     void itsLearningRateFollowsItsOwnAnswersDownToTheFloor() {
         RecordedRates rates = new RecordedRates();
-        discriminator = site.discriminator(RUN, network -> rates);
+        // The site has a quarter of the images, and so expects 10 of the refiner's 40 steps.
+        RunSettings shared = RUN.with(Map.of(
+                "mode",
+                "ASYNC",
+                "steps",
+                45,
+                "draft.steps",
+                5,
+                "discriminator.totalWeight",
+                4 * discriminator.masks().images()));
+        discriminator = site.discriminator(shared, network -> rates);
 
         for (int answer = 0; answer < 12; answer++) {
             discriminator.answer(site.batch(0));

@@ -17,7 +17,11 @@ import org.asyndgan.protocol.SiteId;
  * @param sites those that have had a batch, in the order of their rows of the site embedding
  */
 public record DraftStyles(
-        RunSettings run, List<SiteId> sites, Function<SiteId, IntensitySums> sums, Predicate<SiteId> hasBodies) {
+        RunSettings run,
+        List<SiteId> sites,
+        Function<SiteId, IntensitySums> sums,
+        Predicate<SiteId> hasBodies,
+        Predicate<SiteId> hasContext) {
 
     /**
      * A site that the draft network has not learnt from borrows the style of one that it has. Preferred is a site that is
@@ -45,7 +49,8 @@ public record DraftStyles(
                 run.channels(),
                 means,
                 hasBodies.test(site),
-                hasBodies.test(site) && own.isBackgroundBlack());
+                hasBodies.test(site) && own.isBackgroundBlack(),
+                hasContext.test(site));
     }
 
     IntensitySums pooled(Set<SiteId> among) {

@@ -18,6 +18,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
+import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
@@ -107,19 +108,16 @@ public final class DraftTraining {
     /** Starts from the class means plus the strongest noise. A mask without a label is half as likely as others. */
     private NoisySample newChain(SiteId site, DraftStyle style, SplittableRandom random) {
         MaskUse use;
-        LabelMap labels;
+        DraftMask mask;
         do {
             use = masks.random(site, random);
-            labels = labelsOf(site, use);
-        } while (!hasLabel(labels) && random.nextBoolean());
-        FloatTensor means = style.classMeans().paint(FloatTensor.stack(List.of(labels.oneHot())));
+            mask = masks.draftMask(site, use);
+        } while (!hasLabel(mask.labels()) && random.nextBoolean());
+        FloatTensor means =
+                style.classMeans().paint(FloatTensor.stack(List.of(mask.labels().oneHot())));
         var first = new NoiseLevel(0);
         FloatTensor noisy = means.plus(first.sigma(), Diffusion.noise(random, means.shape()));
-        return chain(use, labels, first, noisy.row(0), means.row(0));
-    }
-
-    private LabelMap labelsOf(SiteId site, MaskUse use) {
-        return run.draftGrid().of(masks.labels(site, List.of(use)).get(0));
+        return chain(use, mask, first, noisy.row(0), means.row(0));
     }
 
     private boolean hasLabel(LabelMap labels) {
@@ -131,9 +129,9 @@ public final class DraftTraining {
 
     /** Rounds the image as its message will, so that the centre learns from exactly what the site saw. */
     private static NoisySample chain(
-            MaskUse use, LabelMap labels, NoiseLevel level, FloatTensor image, FloatTensor previous) {
+            MaskUse use, DraftMask mask, NoiseLevel level, FloatTensor image, FloatTensor previous) {
         FloatTensor rounded = EightBit.rounded(image.times(1 / level.range())).times(level.range());
-        return new NoisySample(use, labels, level, rounded, previous);
+        return new NoisySample(use, mask, level, rounded, previous);
     }
 
     /** Returns the message of an open batch. */
@@ -202,7 +200,7 @@ public final class DraftTraining {
             NoiseSchedule.State next = NoiseSchedule.DEFAULT.advance(state, denoised.row(row), noise.row(row));
             if (next.round() < NoiseLevel.ROUNDS) {
                 var level = new NoiseLevel(next.round());
-                unfinished.add(chain(sent.use(), sent.labels(), level, next.images(), next.previous()));
+                unfinished.add(chain(sent.use(), sent.mask(), level, next.images(), next.previous()));
             }
         }
         return unfinished;
@@ -220,7 +218,8 @@ public final class DraftTraining {
     }
 
     private static NoisyBatch inputOf(List<NoisySample> samples, List<DraftStyle> styles) {
-        FloatTensor masks = NoisySample.stack(samples, sample -> sample.labels().oneHot());
+        FloatTensor masks =
+                NoisySample.stack(samples, sample -> sample.mask().labels().oneHot());
         List<FloatTensor> means = new ArrayList<>();
         List<FloatTensor> fixed = new ArrayList<>();
         float[] sigmas = new float[samples.size()];
@@ -234,6 +233,7 @@ public final class DraftTraining {
                 NoisySample.stack(samples, NoisySample::image),
                 sigmas,
                 masks,
+                NoisySample.stack(samples, sample -> sample.mask().context()),
                 styles.stream().mapToInt(DraftStyle::index).toArray(),
                 FloatTensor.concatRows(means),
                 FloatTensor.concatRows(fixed));
@@ -290,7 +290,8 @@ public final class DraftTraining {
 
     /** A view of the sites' current styles. */
     public DraftStyles styles() {
-        return new DraftStyles(run, List.copyOf(order), site -> sites.get(site).sums, masks::hasBodies);
+        return new DraftStyles(
+                run, List.copyOf(order), site -> sites.get(site).sums, masks::hasBodies, masks::hasContext);
     }
 
     /** Frees the chains and the buffer after the last step. */
@@ -336,6 +337,7 @@ public final class DraftTraining {
             summaries.add(new SiteSummary(
                     site,
                     own.sums,
+                    masks.hasContext(site),
                     own.idle.size(),
                     List.copyOf(own.open.keySet()),
                     samples.stream().map(NoisySample::use).toList(),
@@ -381,7 +383,7 @@ public final class DraftTraining {
         return IntStream.range(0, shape[0])
                 .mapToObj(i -> new NoisySample(
                         summary.uses().get(i),
-                        labelsOf(summary.site(), summary.uses().get(i)),
+                        masks.draftMask(summary.site(), summary.uses().get(i)),
                         summary.levels().get(i),
                         images.row(i),
                         denoised.row(i)))
@@ -398,7 +400,9 @@ public final class DraftTraining {
         public DraftStyles styles(RunSettings run, Predicate<SiteId> hasBodies) {
             List<SiteId> order = sites.stream().map(SiteSummary::site).toList();
             return new DraftStyles(
-                    run, order, site -> sites.get(order.indexOf(site)).sums(), hasBodies);
+                    run, order, site -> sites.get(order.indexOf(site)).sums(), hasBodies, site -> sites.get(
+                                    order.indexOf(site))
+                            .hasContext());
         }
 
         /** Forgets a site's samples and class means. It keeps its place, so the others keep their embeddings. */
@@ -407,7 +411,14 @@ public final class DraftTraining {
                     updates,
                     sites.stream()
                             .map(own -> own.site().equals(site)
-                                    ? new SiteSummary(site, own.sums().cleared(), 0, List.of(), List.of(), List.of())
+                                    ? new SiteSummary(
+                                            site,
+                                            own.sums().cleared(),
+                                            /* hasContext= */ false,
+                                            0,
+                                            List.of(),
+                                            List.of(),
+                                            List.of())
                                     : own)
                             .toList());
         }
@@ -420,5 +431,11 @@ public final class DraftTraining {
      * @param open the sequence numbers of the open batches
      */
     public record SiteSummary(
-            SiteId site, IntensitySums sums, int idle, List<Long> open, List<MaskUse> uses, List<NoiseLevel> levels) {}
+            SiteId site,
+            IntensitySums sums,
+            boolean hasContext,
+            int idle,
+            List<Long> open,
+            List<MaskUse> uses,
+            List<NoiseLevel> levels) {}
 }

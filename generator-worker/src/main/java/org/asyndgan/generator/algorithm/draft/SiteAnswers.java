@@ -42,7 +42,7 @@ final class SiteAnswers {
 
     /** Adds answers to the buffer and the class means, and forgets the oldest beyond {@code capacity}. */
     void remember(List<NoisySample> answers, int capacity) {
-        answers.forEach(answer -> sums.add(answer.labels(), answer.denoised()));
+        answers.forEach(answer -> sums.add(answer.mask().labels(), answer.denoised()));
         buffer.addAll(answers);
         buffer.subList(0, Math.max(0, buffer.size() - capacity)).clear();
     }

@@ -11,7 +11,7 @@ import org.asyndgan.protocol.SiteId;
 /**
  * Steps as soon as there is a gradient.
  *
- * <p>The {@link FairScheduler} assigns a site π_j of the batches, and each gradient has weight 1 unless it is clipped.
+ * <p>The {@link FairScheduler} assigns a site π_j of the batches, and each gradient has weight 1 before it is scaled and clipped.
  * A silent site halts the scheduler within the staleness limit, so the others cannot use up the run before it
  * {@linkplain AnswerTimeouts times out}. Not thread-safe.
  */
@@ -59,7 +59,9 @@ final class AsyncPolicy implements FoldPolicy {
     public List<Fold> clipped(List<Fold> folds, RunState state) {
         var clipper = MedianNormClipper.of(state);
         return folds.stream()
-                .map(fold -> fold.times(clipper.factor(fold.norm())))
+                .map(fold -> fold.times(clipper.factor(
+                        fold.norm(),
+                        state.members().get(fold.batch().site()).contribution().norms())))
                 .toList();
     }
 

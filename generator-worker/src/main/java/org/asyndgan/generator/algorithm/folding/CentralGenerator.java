@@ -221,11 +221,11 @@ public final class CentralGenerator implements AutoCloseable {
         }
         SplittableRandom random = seed.random();
         for (int row = 0; row < run.batchSize(); row++) {
-            DraftPool.Draft draft =
+            DraftPool.Entry chosen =
                     drafts.orElseThrow().pool().choose(style(site), batch.sequence() * run.batchSize() + row);
-            MaskUse use = masks.withPatch(site, draft.use(), new Seed(random.nextLong()));
+            MaskUse use = masks.withPatch(site, chosen.use(), new Seed(random.nextLong()));
             Condition condition = GeneratorInput.withDraft(
-                    run, masks.patch(site, use), draft.image(), use.patch(run), style(site), random.nextLong());
+                    run, masks.patch(site, use), chosen.draft(), use.patch(run), style(site), random.nextLong());
             rows.add(new Row(use, condition));
         }
         return rows;
@@ -244,7 +244,7 @@ public final class CentralGenerator implements AutoCloseable {
         Style style = style(site);
         LabelMap mask =
                 labels(site, masks.choose(new BatchId(site, 0), number + 1).get(number));
-        Condition condition = drafts.map(own -> own.pool().get(style, number).image())
+        Condition condition = drafts.map(own -> own.pool().get(style, number).draft())
                 .map(draft -> GeneratorInput.withDraft(run, mask, draft, Crop.whole(mask), style, noise))
                 .orElseGet(() -> GeneratorInput.ofMask(run, mask, site, noise));
         return new TrainingSample(renderer().image(condition, mask, style), mask);

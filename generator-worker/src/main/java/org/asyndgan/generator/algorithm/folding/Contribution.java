@@ -9,11 +9,12 @@ import org.asyndgan.protocol.FoldRecord.Fold;
  *
  * @param gradients number of folded gradients
  * @param weight sum of their weights
+ * @param influence sum of their norms after weighting
  * @param norms the norms of the latest gradients before weighting, oldest first
  */
-public record Contribution(long gradients, double weight, List<Double> norms) {
+public record Contribution(long gradients, double weight, double influence, List<Double> norms) {
 
-    static final Contribution NONE = new Contribution(0, 0, List.of());
+    static final Contribution NONE = new Contribution(0, 0, 0, List.of());
 
     private static final int MAX_NORMS = 15;
 
@@ -26,6 +27,7 @@ public record Contribution(long gradients, double weight, List<Double> norms) {
         return new Contribution(
                 gradients + 1,
                 weight + fold.weight(),
+                influence + fold.weight() * fold.norm(),
                 Stream.concat(kept, Stream.of(fold.norm())).toList());
     }
 }

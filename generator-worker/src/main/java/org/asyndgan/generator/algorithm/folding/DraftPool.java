@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.image.Draft;
 import org.asyndgan.generator.algorithm.image.DraftSampler;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
@@ -36,7 +37,7 @@ public final class DraftPool {
     private final RunSettings run;
     private final MaskLibrary masks;
     private final DenoisingNetwork network;
-    private final Map<Pass, List<Draft>> sampled = new HashMap<>();
+    private final Map<Pass, List<Entry>> sampled = new HashMap<>();
 
     /** The caller owns the network, and calls {@link #clear} when it changes the weights. */
     DraftPool(RunSettings run, MaskLibrary masks, DenoisingNetwork network) {
@@ -46,27 +47,30 @@ public final class DraftPool {
     }
 
     /** Returns a draft for a site's synthetic image of this number. */
-    Draft choose(Style style, long image) {
+    Entry choose(Style style, long image) {
         long first = image / (USES_PER_DRAFT * DRAFTS_PER_BLOCK) * DRAFTS_PER_BLOCK;
         sampled.keySet().removeIf(pass -> pass.style().site().equals(style.site()) && pass.isLongBefore(first));
         return get(style, first + image % DRAFTS_PER_BLOCK);
     }
 
     /** Returns the draft of this number in a site's sequence. */
-    Draft get(Style style, long number) {
+    Entry get(Style style, long number) {
         return sampled.computeIfAbsent(new Pass(style, number / DRAFTS_PER_PASS), this::sample)
                 .get((int) (number % DRAFTS_PER_PASS));
     }
 
-    private List<Draft> sample(Pass pass) {
+    private List<Entry> sample(Pass pass) {
         Style style = pass.style();
         List<MaskUse> uses = masks.choose(new BatchId(style.site(), pass.number()), DRAFTS_PER_PASS);
         Seed seed =
                 new Seed(run.seed()).at("draft pool").at(style.site().slug()).at(pass.number());
         List<FloatTensor> images = DraftSampler.ofPictures(run, network, NoiseSchedule.DEFAULT, style, seed)
-                .next(masks.labels(style.site(), uses));
+                .next(uses.stream()
+                        .map(use -> masks.draftMask(style.site(), use))
+                        .toList());
         return IntStream.range(0, uses.size())
-                .mapToObj(row -> new Draft(uses.get(row), images.get(row)))
+                .mapToObj(row -> new Entry(
+                        uses.get(row), new Draft(images.get(row), masks.draftGrid(style.site(), uses.get(row)))))
                 .toList();
     }
 
@@ -74,12 +78,7 @@ public final class DraftPool {
         sampled.clear();
     }
 
-    /**
-     * The draft of a whole mask.
-     *
-     * @param image [C, S, S] at the draft's size
-     */
-    record Draft(MaskUse use, FloatTensor image) {}
+    record Entry(MaskUse use, Draft draft) {}
 
     private record Pass(Style style, long number) {
 

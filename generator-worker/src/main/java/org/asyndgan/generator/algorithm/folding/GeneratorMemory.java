@@ -3,6 +3,7 @@ package org.asyndgan.generator.algorithm.folding;
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.imaging.image.SliceContext;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
@@ -41,8 +42,10 @@ public final class GeneratorMemory {
     private static MemoryEstimate ofDraft(Denoiser draft, RunSettings run, int sites) {
         long pixels = (long) run.draftSize() * run.draftSize();
         long image = pixels * run.channels() * Float.BYTES;
-        // A sample has a mask, a noisy image and a denoised one. A snapshot copies one kind of image at a time.
-        long buffer = DraftTraining.maxSamples(sites) * (pixels + 3 * image);
+        long context = (long) SliceContext.none(run.draftSize()).size() * Float.BYTES;
+        // A sample has a mask, a context, a noisy image and a denoised one. A snapshot copies one kind of image at a
+        // time.
+        long buffer = DraftTraining.maxSamples(sites) * (pixels + context + 3 * image);
         MemoryEstimate network = draftNetwork(draft, run);
         return network.plus(network).plus(draft.memoryOfVersions(DRAFT_VECTORS)).plusImages(buffer);
     }

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Clips each gradient to a multiple of the sites' median norm. Since the {@link FairScheduler} limits the number of a
- * site's gradients, this limits a hostile site's summed influence.
+ * Brings the sites' gradients to a common scale, and clips each to a multiple of it. Since the {@link FairScheduler} limits
+ * the number of a site's gradients, an honest site gets its share of the influence, and a hostile one not much more.
  *
  * <p>A site's level is the median norm of its recent nonzero gradients. With m the median level of n sites, a gradient of
- * norm g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2). Among equal shares, one opposing site thus has
+ * norm g at level l is multiplied by min(4, m / l, c · m / g), c = min(2, (n - 1) / 2).
+ * Among equal shares, one opposing site thus has
  * at most half the combined weight of the others. A minority of sites cannot move m. With fewer than three sites
- * nothing is clipped. The norms come from the journal, so a restart changes nothing.
+ * nothing is changed. The norms come from the journal, so a restart changes nothing.
  *
  * @param median m, or 0 if no gradient has been folded
  * @param sites n, the sites with a folded gradient, also those that are away, but not suspended or revoked ones
@@ -20,21 +21,36 @@ record MedianNormClipper(double median, int sites) {
     private static final int MIN_SITES = 3;
     private static final double MAX_CAP = 2;
 
+    /** The centre's own penalty is scaled with a gradient, so tiny gradients must not get huge factors. */
+    private static final double MAX_FACTOR = 4;
+
     static MedianNormClipper of(RunState state) {
         List<Double> levels = state.members().values().stream()
                 .filter(Member::isTrusted)
                 .map(member -> member.contribution().norms())
                 .filter(norms -> !norms.isEmpty())
-                // A patch without annotated pixels has no gradient.
-                .map(norms -> lowerMedian(norms.stream().filter(norm -> norm > 0)))
+                .map(MedianNormClipper::level)
                 .toList();
         return new MedianNormClipper(lowerMedian(levels.stream()), levels.size());
     }
 
-    /** Returns the clipping factor in [0, 1]; 0 only if most sites' gradients are 0. */
-    double factor(double norm) {
+    /**
+     * Returns the factor of a gradient, in [0, 4]; 0 only if most sites' gradients are 0.
+     *
+     * @param recentNorms those of the gradient's site
+     */
+    double factor(double norm, List<Double> recentNorms) {
+        if (sites < MIN_SITES || norm == 0) {
+            return 1;
+        }
         double maxNorm = Math.min(MAX_CAP, (sites - 1) / 2.0) * median;
-        return sites >= MIN_SITES && norm > maxNorm ? maxNorm / norm : 1;
+        double level = level(recentNorms);
+        return Math.min(maxNorm / norm, level == 0 ? 1 : Math.min(MAX_FACTOR, median / level));
+    }
+
+    /** A patch without annotated pixels has no gradient, and does not count. */
+    private static double level(List<Double> norms) {
+        return lowerMedian(norms.stream().filter(norm -> norm > 0));
     }
 
     private static double lowerMedian(Stream<Double> values) {

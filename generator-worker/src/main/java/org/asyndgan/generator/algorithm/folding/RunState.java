@@ -121,6 +121,12 @@ public record RunState(
         return rate * Math.min(1, RunSettings.STABLE_OPEN_BATCHES / open);
     }
 
+    /** Whether a member's next answer is the first of its discriminator, which has to warm up for it. */
+    public boolean isWarmingUp(SiteId member) {
+        return stage() == RunStage.ADVERSARIAL
+                && members.get(member).contribution().gradients() == 0;
+    }
+
     /** Whether a site has a part in the current stage. That of the draft has none for a member without a denoiser. */
     public boolean isNeeded(SiteId site) {
         return !members.containsKey(site) || stage().needsSite(members.get(site).hasDenoiser());
@@ -226,11 +232,13 @@ public record RunState(
         Map<SiteId, Double> learnt = learnt(run.weighting());
         double gradients = sum(this::contribution, Contribution::gradients);
         double weight = sum(this::contribution, Contribution::weight);
+        double influence = sum(this::contribution, Contribution::influence);
         Map<SiteId, SiteShare> all = new TreeMap<>();
         inStage(shares(run.weighting(), site -> true)).forEach((site, planned) -> {
             Contribution own = contribution(members.get(site));
-            double clipped = weight == 0 ? 0 : own.weight() / weight;
-            double actual = run.mode() == FoldMode.SYNC ? clipped : own.gradients() / Math.max(1, gradients);
+            double weighted = weight == 0 ? 0 : own.weight() / weight;
+            double actual = run.mode() == FoldMode.SYNC ? weighted : own.gradients() / Math.max(1, gradients);
+            double clipped = run.mode() == FoldMode.SYNC || influence == 0 ? weighted : own.influence() / influence;
             all.put(site, new SiteShare(planned, actual, clipped, learnt.getOrDefault(site, 0.0)));
         });
         return all;

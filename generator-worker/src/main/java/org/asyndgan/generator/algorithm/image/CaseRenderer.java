@@ -1,20 +1,26 @@
 package org.asyndgan.generator.algorithm.image;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
+import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.SliceContext;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
@@ -36,6 +42,9 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
 
     /** The draft network is fastest per slice at about this batch size. */
     private static final int SLICES_PER_PASS = 8;
+
+    /** The refiner's noise is renewed over this many thin slices. */
+    private static final double SLICES_PER_NOISE = 3;
 
     /**
      * Creates the networks of a file that {@link #weights} has made. The caller closes the result.
@@ -89,28 +98,45 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
         // The networks have learnt from masks that the sites padded in this way.
         List<LabelMap> shown = new LazyList<>(
                 mask.depth(),
-                z -> style.hasBodies()
-                        ? mask.slice(z)
-                        : frame.mirrored(layout.toClasses(layout.toLabels(mask.slice(z)))));
-        Optional<DraftSampler> sampler =
-                draft.map(own -> DraftSampler.ofVolume(run, own, schedule, style, seed.at("draft")));
-        int z = 0;
-        for (List<LabelMap> pass : LazyList.partition(shown, SLICES_PER_PASS)) {
-            List<LabelMap> slices = List.copyOf(pass);
-            Optional<List<FloatTensor>> drafts = sampler.map(own -> own.next(slices));
-            for (int row = 0; row < slices.size(); row++) {
-                LabelMap slice = slices.get(row);
-                long noise = seed.at(z++).value();
-                Condition condition = drafts.isPresent()
-                        ? GeneratorInput.withDraft(run, slice, drafts.get().get(row), Crop.whole(slice), style, noise)
-                        : GeneratorInput.ofMask(run, slice, style.site(), seed.value());
-                var sample = new TrainingSample(image(condition, slice, style), layout.toLabels(slice));
-                if (!consumer.test(sample.transformed(frame::cleared, frame::cleared))) {
-                    return false;
-                }
+                z -> style.hasBodies() ? mask.slice(z) : frame.mirrored(inClassesOf(style, mask.slice(z))));
+        Optional<Iterator<Draft>> drafts = draft.map(own -> drafts(own, mask, style, seed.at("draft")));
+        for (int z = 0; z < mask.depth(); z++) {
+            LabelMap slice = shown.get(z);
+            Condition condition = drafts.isPresent()
+                    ? GeneratorInput.withDraft(run, slice, drafts.get().next(), Crop.whole(slice), style, seed.value())
+                    : GeneratorInput.ofMask(run, slice, style.site(), seed.value());
+            FloatTensor image =
+                    image(condition.atHeight(z * DraftSampler.distance(run) / SLICES_PER_NOISE), slice, style);
+            var sample = new TrainingSample(image, layout.toLabels(slice));
+            if (!consumer.test(sample.transformed(frame::cleared, frame::cleared))) {
+                return false;
             }
         }
         return true;
+    }
+
+    /** Samples the drafts of a case's slices as they are needed. */
+    private Iterator<Draft> drafts(DenoisingNetwork own, CaseMask mask, Style style, Seed seed) {
+        DraftGrid grid = run.draftGrid(mask.fieldOfView(), Dihedral.IDENTITY);
+        var context = new SliceContext(
+                IntStream.range(0, mask.depth()).toArray(),
+                run.image().sliceSpacing(),
+                z -> style.draft().adapted(inClassesOf(style, grid.nearest(mask.slice(z))), style.hasBodies()),
+                run.classLayout());
+        List<DraftMask> masks = new LazyList<>(
+                mask.depth(),
+                z -> new DraftMask(grid.of(inClassesOf(style, mask.slice(z))), context.at(z, grid.side())));
+        DraftSampler sampler = DraftSampler.ofVolume(run, own, schedule, style, seed);
+        return LazyList.partition(masks, SLICES_PER_PASS).stream()
+                .flatMap(pass -> sampler.next(List.copyOf(pass)).stream())
+                .map(image -> new Draft(image, grid))
+                .iterator();
+    }
+
+    private LabelMap inClassesOf(Style style, LabelMap mask) {
+        return style.hasBodies()
+                ? mask
+                : run.classLayout().toClasses(run.classLayout().toLabels(mask));
     }
 
     /** Returns the finished image [C, H, W] in [-1, 1] for the condition of a whole mask. */

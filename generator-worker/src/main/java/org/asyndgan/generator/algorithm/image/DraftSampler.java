@@ -7,10 +7,12 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.generator.algorithm.mask.DraftMask;
+import org.asyndgan.imaging.image.SliceContext;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
+import org.asyndgan.nn.diffusion.NoisyBatch;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -65,26 +67,33 @@ public final class DraftSampler {
     /** Returns a sampler of the consecutive slices of one volume, at the run's slice spacing. */
     static DraftSampler ofVolume(
             RunSettings run, DenoisingNetwork network, NoiseSchedule schedule, Style style, Seed seed) {
-        double distance = Math.max(1, run.image().sliceSpacing() / THIN_SLICE);
-        return new DraftSampler(run, network, schedule, style, StrictMath.pow(SLICE_CORRELATION, distance), seed);
+        return new DraftSampler(run, network, schedule, style, StrictMath.pow(SLICE_CORRELATION, distance(run)), seed);
+    }
+
+    /** The distance between the run's slices for the purpose of their noise, which is 1 for all thin slices. */
+    static double distance(RunSettings run) {
+        return Math.max(1, run.image().sliceSpacing() / THIN_SLICE);
     }
 
     /**
      * Samples the next drafts.
      *
-     * @param masks whole, at the run's image size
      * @return one image [C, S, S] in [-1, 1] per mask, where S is the draft's size
      */
-    public List<FloatTensor> next(List<LabelMap> masks) {
+    public List<FloatTensor> next(List<DraftMask> masks) {
         DraftStyle draft = style.draft();
         FloatTensor oneHot = FloatTensor.stack(masks.stream()
-                .map(mask -> draft.adapted(run.draftGrid().of(mask), style.hasBodies())
-                        .oneHot())
+                .map(mask -> draft.adapted(mask.labels(), style.hasBodies()).oneHot())
+                .toList());
+        FloatTensor context = FloatTensor.stack(masks.stream()
+                .map(mask -> draft.hasContext() ? mask.context() : SliceContext.none(run.draftSize()))
                 .toList());
         int[] styles = new int[masks.size()];
         Arrays.fill(styles, draft.index());
         FloatTensor drafts = schedule.sample(
-                network, oneHot, styles, draft.classMeans(), (round, sigma) -> noise(round, sigma, masks.size()));
+                network::denoise,
+                NoisyBatch.ofMeans(oneHot, context, styles, draft.classMeans()),
+                (round, sigma) -> noise(round, sigma, masks.size()));
 
         return IntStream.range(0, masks.size()).mapToObj(drafts::row).toList();
     }

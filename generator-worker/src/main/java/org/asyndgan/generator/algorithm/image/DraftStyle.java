@@ -19,14 +19,16 @@ import org.asyndgan.protocol.RunSettings;
  * @param means the mean intensity of each class and channel, [K, C] row-major, in [-1, 1]
  * @param hasBodies whether the site's masks have the body class, so that class 0 is the air around the patient
  * @param isBackgroundBlack whether that air is always -1
+ * @param hasContext whether the site has shared the order of its slices; if not, its denoiser has seen no context
  */
-public record DraftStyle(int index, int channels, List<Float> means, boolean hasBodies, boolean isBackgroundBlack) {
+public record DraftStyle(
+        int index, int channels, List<Float> means, boolean hasBodies, boolean isBackgroundBlack, boolean hasContext) {
 
     /** The rows of the site embedding. Further sites share a row, and differ only in their class means. */
     public static final int COUNT = 64;
 
     /** The style in a run without a draft. */
-    public static final DraftStyle NONE = new DraftStyle(0, 0, List.of(), false, false);
+    public static final DraftStyle NONE = new DraftStyle(0, 0, List.of(), false, false, false);
 
     public DraftStyle {
         means = List.copyOf(means);

@@ -27,14 +27,14 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
      * Returns the refiner's condition for a part of an image.
      *
      * @param labels the mask of that part
-     * @param draft of the whole mask, [C, S, S] at the draft's size
+     * @param draft of the whole mask
      */
     public static Condition withDraft(
-            RunSettings run, LabelMap labels, FloatTensor draft, Crop part, Style style, long seed) {
+            RunSettings run, LabelMap labels, Draft draft, Crop part, Style style, long seed) {
 
         FloatTensor enlarged =
-                style.withBlackBackground(Enlargement.of(draft, run.image().size(), part), labels);
-        return new Condition(asRow(labels.oneHot()), asRow(enlarged), codeOf(run, style.site()), seed);
+                style.withBlackBackground(draft.grid().enlarged(draft.image(), part, style.hasBodies()), labels);
+        return new Condition(asRow(labels.oneHot()), asRow(enlarged), codeOf(run, style.site()), seed, 0);
     }
 
     private static FloatTensor codeOf(RunSettings run, SiteId site) {

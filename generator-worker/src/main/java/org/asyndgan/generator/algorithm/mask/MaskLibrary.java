@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
@@ -22,10 +24,12 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.SliceContext;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
@@ -51,6 +55,9 @@ public final class MaskLibrary {
 
     private static final int MAX_CASE_VOXELS = 1 << 27;
 
+    /** The heap for a slice's context, if its volume has only two slices. */
+    private static final int MAX_CONTEXT_BYTES = 112;
+
     private final Map<SiteId, SiteMasks> sites = new HashMap<>();
     private final MaskStore store = new MaskStore();
     private final RunSettings run;
@@ -67,7 +74,9 @@ public final class MaskLibrary {
 
     /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
     public static long maxIndexBytes(RunSettings run, int sites) {
-        return (3L * Integer.BYTES + 4L * Long.BYTES) * SharedMask.maxPerSite(run) * sites;
+        return (3L * Integer.BYTES + 4L * Long.BYTES + (run.asksForVolumes() ? MAX_CONTEXT_BYTES : 0))
+                * SharedMask.maxPerSite(run)
+                * sites;
     }
 
     /**
@@ -180,6 +189,7 @@ public final class MaskLibrary {
         masks.inUse = Arrays.copyOf(inUse, count);
         masks.frozenAt = end;
         masks.pass = -1;
+        masks.contextsOrNull = null;
         masks.hasBodies = hasBodyClass
                 && Arrays.stream(masks.inUse).anyMatch(slot -> packed(slot).contains(BodyMask.BODY));
     }
@@ -247,7 +257,7 @@ public final class MaskLibrary {
 
     /** Returns a use of the same mask and flip with a newly sampled patch. */
     public MaskUse withPatch(SiteId site, MaskUse use, Seed patchSeed) {
-        return withPatch(of(site).inUse[indexOf(site, use)], use.flip(), patchSeed);
+        return withPatch(slotOf(site, use), use.flip(), patchSeed);
     }
 
     private MaskUse withPatch(int slot, int flip, Seed patchSeed) {
@@ -267,15 +277,60 @@ public final class MaskLibrary {
     /** Returns the selected masks, whole, with their flips and rotations applied. */
     public List<LabelMap> labels(SiteId site, List<MaskUse> uses) {
         return uses.stream()
-                .map(use -> new Dihedral(use.flip())
-                        .of(packed(of(site).inUse[indexOf(site, use)]).unpack()))
+                .map(use ->
+                        new Dihedral(use.flip()).of(packed(slotOf(site, use)).unpack()))
                 .toList();
+    }
+
+    /** Returns the conversion between a use's whole image and its draft. */
+    public DraftGrid draftGrid(SiteId site, MaskUse use) {
+        return run.draftGrid(header(slotOf(site, use)).view(), new Dihedral(use.flip()));
+    }
+
+    /** Returns a use's mask and context as the site's denoiser sees them, except for the site's rare classes. */
+    public DraftMask draftMask(SiteId site, MaskUse use) {
+        int slot = slotOf(site, use);
+        DraftGrid grid = draftGrid(site, use);
+        FloatTensor context = header(slot)
+                .slice()
+                .filter(slice -> contexts(site).containsKey(slice.volume()))
+                .map(slice -> grid.flip().of(contexts(site).get(slice.volume()).at(slice.index(), grid.side())))
+                .orElseGet(() -> SliceContext.none(grid.side()));
+        return new DraftMask(grid.of(packed(slot).unpack()), context);
+    }
+
+    /** Whether a member has shared the order of any volume's slices. */
+    public boolean hasContext(SiteId site) {
+        return !contexts(site).isEmpty();
+    }
+
+    private Map<Long, SliceContext> contexts(SiteId site) {
+        if (of(site).contextsOrNull == null) {
+            of(site).contextsOrNull = slotsByVolume(site).entrySet().stream()
+                    .filter(volume -> volume.getValue().size() > 1)
+                    .collect(Collectors.toMap(Map.Entry::getKey, volume -> contextOf(volume.getValue())));
+        }
+        return of(site).contextsOrNull;
+    }
+
+    private SliceContext contextOf(Map<Integer, Integer> slotsByIndex) {
+        int[] slots = slotsByIndex.values().stream().mapToInt(slot -> slot).toArray();
+        return new SliceContext(
+                slotsByIndex.keySet().stream().mapToInt(index -> index).toArray(),
+                header(slots[0]).slice().orElseThrow().spacing(),
+                i -> run.draftGrid(header(slots[i]).view(), Dihedral.IDENTITY)
+                        .nearest(packed(slots[i]).unpack()),
+                run.classLayout());
     }
 
     /** Returns the labels in the patch of a use, without decoding the rest. */
     public LabelMap patch(SiteId site, MaskUse use) {
-        PackedLabels whole = packed(of(site).inUse[indexOf(site, use)]);
+        PackedLabels whole = packed(slotOf(site, use));
         return new Dihedral(use.flip()).of(whole.unpack(use.sourcePatch(run)));
+    }
+
+    private int slotOf(SiteId site, MaskUse use) {
+        return of(site).inUse[indexOf(site, use)];
     }
 
     /** Returns the position of a mask among those of its site. */
@@ -291,16 +346,10 @@ public final class MaskLibrary {
 
     /** Returns a view of a member's volumes at the run's slice spacing; empty if it has not shared the slice order. */
     public List<SharedCase> volumes(SiteId site) {
-        Map<Long, Map<Integer, Integer>> slotsByVolume = new TreeMap<>();
-        for (int slot : of(site).inUse) {
-            header(slot).slice().ifPresent(slice -> slotsByVolume
-                    .computeIfAbsent(slice.volume(), first -> new TreeMap<>())
-                    .put(slice.index(), slot));
-        }
         int maxDepth = Math.min(
                 MAX_DEPTH, MAX_CASE_VOXELS / run.image().size() / run.image().size());
         List<List<Integer>> volumes = new ArrayList<>();
-        for (Map<Integer, Integer> byIndex : slotsByVolume.values()) {
+        for (Map<Integer, Integer> byIndex : slotsByVolume(site).values()) {
             List<Integer> slots = Resize.withoutGaps(byIndex);
             double spacing = header(slots.get(0)).slice().orElseThrow().spacing();
             // Gaps count towards the limit on stretching, or a hostile site could multiply both.
@@ -310,6 +359,16 @@ public final class MaskLibrary {
                     Resize.slices(slots, spacing, run.image().sliceSpacing(), this::classesIn), maxDepth));
         }
         return new LazyList<>(volumes.size(), index -> caseOf(volumes.get(index)));
+    }
+
+    /** The slots of each volume, sorted by slice number. */
+    private Map<Long, Map<Integer, Integer>> slotsByVolume(SiteId site) {
+        Map<Long, Map<Integer, Integer>> volumes = new TreeMap<>();
+        for (int slot : of(site).inUse) {
+            header(slot).slice().ifPresent(slice -> volumes.computeIfAbsent(slice.volume(), first -> new TreeMap<>())
+                    .put(slice.index(), slot));
+        }
+        return volumes;
     }
 
     private BitSet classesIn(int slot) {
@@ -367,6 +426,9 @@ public final class MaskLibrary {
 
         /** The permutation of {@link #inUse} in the latest {@link #pass}. */
         int[] order = {};
+
+        /** By volume id, once they have been needed. */
+        Map<Long, SliceContext> contextsOrNull;
 
         int size;
         int distinct;

@@ -16,11 +16,19 @@ class MedianNormClipperTest {
     private final Map<SiteId, Member> members = new TreeMap<>();
 
     @Test
-    void clipsToTheMedianNormWithThreeSites() {
+    void givesSitesOfDifferentScalesTheSameInfluence() {
         List.of(1.0, 3.0, 60.0).forEach(norm -> add(Status.JOINED, norm));
 
-        assertThat(factor(60)).isEqualTo(3.0 / 60);
-        assertThat(factor(1)).isEqualTo(1);
+        assertThat(factor(60, 60.0)).isEqualTo(3.0 / 60);
+        assertThat(factor(1, 1.0)).isEqualTo(3);
+    }
+
+    @Test
+    void aSiteGainsNothingByFeigningALowLevel() {
+        List.of(1e-9, 3.0, 3.0).forEach(norm -> add(Status.JOINED, norm));
+
+        assertThat(factor(1e-9, 1e-9)).isEqualTo(4);
+        assertThat(factor(60, 1e-9)).isEqualTo(3.0 / 60);
     }
 
     @Test
@@ -52,14 +60,14 @@ class MedianNormClipperTest {
     }
 
     private void add(Status status, Double... norms) {
-        var folded = new Contribution(norms.length, norms.length, List.of(norms));
+        var folded = new Contribution(norms.length, norms.length, 0, List.of(norms));
         var member = new Member(
                 status, 1, CopyCheckStatus.OFF, 1, false, 0, 0, 0, new TreeMap<>(), Contribution.NONE, folded);
         members.put(new SiteId("site-" + members.size()), member);
     }
 
-    private double factor(double norm) {
+    private double factor(double norm, Double... recent) {
         return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0, 0))
-                .factor(norm);
+                .factor(norm, List.of(recent));
     }
 }

@@ -143,6 +143,16 @@ public final class SiteDataset {
         return relabelled(BodyMask::withheld);
     }
 
+    /** Returns a data set that trains on this one's test cases, so that an attack can prepare them like the members. */
+    public SiteDataset ofTestCases() {
+        return new SiteDataset(
+                site,
+                settings,
+                missingChannels,
+                bodyCoverage,
+                split -> split == Split.TRAIN ? cases.get(Split.TEST) : List.of());
+    }
+
     private SiteDataset relabelled(UnaryOperator<LabelMap> change) {
         return new SiteDataset(site, settings, missingChannels, BodyCoverage.NONE, split -> cases.get(split).stream()
                 .map(working -> working.relabelled(change))

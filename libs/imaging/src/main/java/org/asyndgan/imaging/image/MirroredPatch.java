@@ -24,7 +24,7 @@ public final class MirroredPatch {
         this.source = new Crop(first(rows, frame.rows() - side), first(columns, frame.columns() - side), side);
     }
 
-    private static int[] reflections(int from, int count, int imageStart, int imageLength) {
+    static int[] reflections(int from, int count, int imageStart, int imageLength) {
         return IntStream.range(from, from + count)
                 .map(index -> Math.floorMod(index - imageStart, 2 * imageLength))
                 .map(inPeriod -> imageStart + Math.min(inPeriod, 2 * imageLength - 1 - inPeriod))

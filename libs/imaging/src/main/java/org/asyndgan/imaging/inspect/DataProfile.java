@@ -209,6 +209,15 @@ public final class DataProfile {
         return Grid.pooled(training.stream().map(SiteProfile::grid).toList()).averagedOver(byPatient);
     }
 
+    /** The smallest {@link ClassProfile#width} at any site, as a fraction of its field of view; 1 if none is known. */
+    public double relativeWidthOfThinnestClass() {
+        return training.stream()
+                .flatMapToDouble(site -> site.classes().values().stream()
+                        .mapToDouble(one -> one.width().mean() / site.grid().fieldOfView()))
+                .min()
+                .orElse(1);
+    }
+
     /** Whether tissue fills the volumes of all sites, so that a body mask would tell the generator nothing. */
     public boolean isFilledWithTissue() {
         return training.stream().allMatch(SiteProfile::filledWithTissue);

@@ -1,6 +1,8 @@
 package org.asyndgan.imaging.volume;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The anatomical plane nearest to the slices. */
 public enum Plane {
@@ -32,6 +34,13 @@ public enum Plane {
         double[] direction = new double[3];
         direction[body().axis(n)] = body().isReversed(n) ? -1 : 1;
         return direction;
+    }
+
+    /** The directions in which columns, rows and slices are counted, as in nibabel's axis codes; LPS for axial slices. */
+    public String orientation() {
+        return IntStream.range(0, 3)
+                .mapToObj(n -> String.valueOf((body().isReversed(n) ? "RAI" : "LPS").charAt(body().axis(n))))
+                .collect(Collectors.joining());
     }
 
     /** The LPS direction in which the viewer looks. */

@@ -26,7 +26,7 @@ public record DirectGenerator(GeneratorArchitecture.Options options) implements 
 
     @Override
     public NamedTensors inputs(Condition condition) {
-        return refiner().withSiteCode(NamedTensors.of(MASK, condition.mask()), condition);
+        return refiner().withNoiseAndSite(NamedTensors.of(MASK, condition.mask()), condition);
     }
 
     @Override

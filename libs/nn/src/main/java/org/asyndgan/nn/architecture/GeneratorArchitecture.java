@@ -44,12 +44,18 @@ public interface GeneratorArchitecture extends Architecture {
      * @param draft at the size of the mask, [1, C, H, W] in [−1, 1]; C is 0 for a generator that takes no draft
      * @param siteCode the embedding of the site whose style the image should have, [1, E, 1, 1]
      * @param seed the only source of randomness
+     * @param height of a slice in its volume, at least 0. With one seed, the {@link Refiner}'s noise changes smoothly with
+     *     the height, and is independent between whole numbers
      */
-    record Condition(FloatTensor mask, FloatTensor draft, FloatTensor siteCode, long seed) {
+    record Condition(FloatTensor mask, FloatTensor draft, FloatTensor siteCode, long seed, double height) {
 
         /** Creates a condition without a draft. */
         public Condition(FloatTensor mask, FloatTensor siteCode, long seed) {
-            this(mask, mask.channels(0, 0), siteCode, seed);
+            this(mask, mask.channels(0, 0), siteCode, seed, 0);
+        }
+
+        public Condition atHeight(double other) {
+            return new Condition(mask, draft, siteCode, seed, other);
         }
     }
 
@@ -63,8 +69,17 @@ public interface GeneratorArchitecture extends Architecture {
      * @param blocks blocks at the lowest resolution
      * @param dropout rate in [0, 1)
      * @param enlargement the side of a whole image divided by that of its draft
+     * @param seesMask whether the refiner gets the mask besides the draft
      */
-    record Options(int classes, int siteCode, int channels, int width, int blocks, double dropout, double enlargement) {
+    record Options(
+            int classes,
+            int siteCode,
+            int channels,
+            int width,
+            int blocks,
+            double dropout,
+            double enlargement,
+            boolean seesMask) {
 
         public Options {
             if (classes < 1 || siteCode < 0 || channels < 1 || width < 1 || blocks < 1) {

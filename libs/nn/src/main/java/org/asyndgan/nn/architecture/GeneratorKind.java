@@ -21,13 +21,11 @@ public enum GeneratorKind {
     /** Builds the architecture for drafts that have the size of the images, or for none. */
     public GeneratorArchitecture architecture(
             int classes, int siteCode, int channels, int width, int blocks, double dropout) {
-        return architecture(classes, siteCode, channels, width, blocks, dropout, 1);
+        return architecture(new GeneratorArchitecture.Options(
+                classes, siteCode, channels, width, blocks, dropout, 1, /* seesMask= */ false));
     }
 
-    /** Builds the architecture; {@link GeneratorArchitecture.Options} describes the arguments. */
-    public GeneratorArchitecture architecture(
-            int classes, int siteCode, int channels, int width, int blocks, double dropout, double enlargement) {
-        return factory.apply(
-                new GeneratorArchitecture.Options(classes, siteCode, channels, width, blocks, dropout, enlargement));
+    public GeneratorArchitecture architecture(GeneratorArchitecture.Options options) {
+        return factory.apply(options);
     }
 }

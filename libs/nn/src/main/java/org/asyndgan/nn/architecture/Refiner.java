@@ -8,10 +8,10 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
+import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.Dropout;
-import org.asyndgan.nn.layer.Noise;
 import org.asyndgan.nn.network.Muon;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
@@ -21,8 +21,8 @@ import org.asyndgan.nn.network.Parameters;
  * ŷ = clip(d + r, −1, 1), all [B, C, H, W]. H and W must be divisible by 4.
  *
  * <p>Its residual blocks work at a quarter of the resolution, and the noise enters there, so that it becomes structure
- * instead of grain. The network starts at r = 0. It sees the mask only if the draft is enlarged more than twice, and so
- * too coarse to hold small structures; otherwise it would draw a rim around organs. It has no normalisation, which would
+ * instead of grain. The network starts at r = 0. It should see the mask only if the draft is too coarse to hold the thinnest
+ * class; otherwise it would draw a rim around organs. It has no normalisation, which would
  * remove the draft's brightness and contrast.
  */
 public record Refiner(GeneratorArchitecture.Options options) implements GeneratorArchitecture {
@@ -30,13 +30,13 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
     private static final String DRAFT = "draft";
     private static final String MASK = "mask";
     static final String SITE = "site";
+    private static final String NOISE = "noise";
     private static final String RESIDUAL = "residual";
 
     private static final int NOISE_MAPS = 4;
     private static final float NOISE_GAIN = 0.2f;
     private static final float RESIDUAL_GAIN = 0.3f;
     private static final double EMBEDDING_DEVIATION = 0.1;
-    private static final double MAX_ENLARGEMENT_WITHOUT_MASK = 2;
 
     /** Muon's learning rate is 0.003 by default. */
     private static final double RELATIVE_MUON_RATE = 6;
@@ -49,16 +49,39 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
     @Override
     public NamedTensors inputs(Condition condition) {
         NamedTensors inputs = NamedTensors.of(DRAFT, condition.draft());
-        if (seesMask()) {
+        if (options.seesMask()) {
             inputs = inputs.with(MASK, condition.mask().channels(1, options.classes()));
         }
-        return withSiteCode(inputs, condition);
+        return withNoiseAndSite(inputs, condition);
     }
 
-    /** Adds the input {@link #SITE}, if the run has a site code. */
-    NamedTensors withSiteCode(NamedTensors inputs, Condition condition) {
+    /** Adds the noise, and the input {@link #SITE} if the run has a site code. */
+    NamedTensors withNoiseAndSite(NamedTensors inputs, Condition condition) {
         int length = options.siteCode();
-        return length == 0 ? inputs : inputs.with(SITE, condition.siteCode().times(1 / Math.sqrt(length)));
+        NamedTensors noisy = inputs.with(NOISE, noise(condition));
+        return length == 0 ? noisy : noisy.with(SITE, condition.siteCode().times(1 / Math.sqrt(length)));
+    }
+
+    /** Standard normal noise [1, 4, H, W]. It is constant in blocks of 4 × 4 pixels, because all inputs have one size. */
+    private FloatTensor noise(Condition condition) {
+        int height = condition.mask().dim(2);
+        int width = condition.mask().dim(3);
+        int block = sizeMultiple();
+        var below = new CounterRandom(condition.seed(), (long) condition.height());
+        var above = new CounterRandom(condition.seed(), (long) condition.height() + 1);
+        double ofAbove = StrictMath.sin(condition.height() % 1 * Math.PI / 2);
+        double ofBelow = Math.sqrt(1 - ofAbove * ofAbove);
+        float[] values = new float[NOISE_MAPS * height * width];
+        for (int row = 0; row < values.length; row += block * width) {
+            for (int at = row; at < row + width; at += block) {
+                Arrays.fill(
+                        values, at, at + block, (float) (ofBelow * below.gaussian(at) + ofAbove * above.gaussian(at)));
+            }
+            for (int copy = 1; copy < block; copy++) {
+                System.arraycopy(values, row, values, row + copy * width, width);
+            }
+        }
+        return FloatTensor.adopt(values, 1, NOISE_MAPS, height, width);
     }
 
     @Override
@@ -71,7 +94,7 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         Value draft = graph.input(DRAFT, options.channels());
         // Doubling brings the contrast of a draft closer to that of the mask.
         Value full = draft.times(2);
-        if (seesMask()) {
+        if (options.seesMask()) {
             full = full.concat(graph.input(MASK, options.classes() - 1).blur(1));
         }
         if (options.siteCode() > 0) {
@@ -86,7 +109,7 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
         int halfWidth = (width + 1) / 2;
         Value half = full.smallConv("down.0", halfWidth, 4, 2);
         Value quarter = half.activate(LEAKY_RELU).smallConv("down.1", width, 4, 2);
-        Value noise = quarter.apply(new Noise(NOISE_MAPS, options.blocks())).slice(width, width + NOISE_MAPS);
+        Value noise = graph.input(NOISE, NOISE_MAPS).averagePool().averagePool();
         quarter = quarter.plus(noise.times(NOISE_GAIN).smallConv("noise", width, 1, 1));
         for (int block = 0; block < options.blocks(); block++) {
             quarter = block(graph, quarter, "low." + block);
@@ -128,10 +151,6 @@ public record Refiner(GeneratorArchitecture.Options options) implements Generato
     public double distanceFromDraft(NamedTensors outputs) {
         FloatTensor residual = outputs.get(RESIDUAL);
         return residual.norm() / Math.sqrt(residual.size());
-    }
-
-    private boolean seesMask() {
-        return options.enlargement() > MAX_ENLARGEMENT_WITHOUT_MASK;
     }
 
     /**

@@ -15,7 +15,7 @@ import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.network.Architecture;
 
 /**
- * A four-level U-Net without normalisation or attention that denoises a whole slice, given its mask and noise level σ.
+ * A four-level U-Net without normalisation or attention that denoises a whole slice, given its mask, context and noise level σ.
  *
  * <p>It works on the residual r = x − μ, where μ is the image of class means. Per pixel it predicts a clean residual c
  * and a weight t in (0, 1) for the noisy one: D(x) = μ + (1 − t) · 0.2 c + t · r. Run it with {@link DenoisingNetwork}.
@@ -36,6 +36,7 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
     private static final String NORMALIZED = "normalized";
     private static final String MASK = "mask";
     private static final String POSITION = "position";
+    private static final String CONTEXT = "context";
     private static final String LEVEL = "level";
     private static final String STYLE = "style";
     private static final String TRUST_OFFSET = "trustOffset";
@@ -45,6 +46,8 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
     private static final String HEAD = "head";
     private static final int EMBEDDING = 64;
     private static final int FREQUENCIES = 8;
+    private static final int CONTEXT_MAPS = 3;
+    private static final float CONTEXT_GAIN = 2;
 
     /** The assumed standard deviation of clean pixels within a class. */
     private static final float SPREAD = 0.2f;
@@ -74,7 +77,8 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
                 .apply(new Conv2d(graph.parameters(), "style", Geometry.same(styles, EMBEDDING, 1), false, table));
         Value embedding = style.plus(level);
 
-        Value hidden = unet(features.concat(graph.input(POSITION, 2)), embedding);
+        Value place = graph.input(POSITION, 2).concat(graph.input(CONTEXT, CONTEXT_MAPS));
+        Value hidden = unet(features.concat(place), embedding);
         Value head =
                 conv(hidden, HEAD, Geometry.same(width, 8 * channels, 3), 0, 0).pixelShuffle();
         Value mix = linear(embedding, "mix", 2 * channels * features.channels(), 0);
@@ -101,8 +105,8 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
             x = conv(x, "down." + (depth - 1), Geometry.strided(x.channels(), widths[depth], 2, 2, 0), 1, 1);
             x = block(x, "encoder." + depth, embedding);
         }
-        Value context = linear(x.globalAveragePool(), "context", EMBEDDING, 1).activate(Activation.TANH);
-        Value decoderEmbedding = context.times(0.5f).plus(embedding);
+        Value summary = linear(x.globalAveragePool(), "context", EMBEDDING, 1).activate(Activation.TANH);
+        Value decoderEmbedding = summary.times(0.5f).plus(embedding);
         for (int depth = widths.length - 2; depth >= 0; depth--) {
             x = linear(x, "up." + depth, widths[depth], 1).upsample().plus(skips.pop());
             x = block(x, "decoder." + depth, decoderEmbedding);
@@ -144,6 +148,7 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
                 .with(NORMALIZED, normalized(residual, free, sigmas))
                 .with(MASK, batch.masks())
                 .with(POSITION, position(size, images.dim(2), images.dim(3)))
+                .with(CONTEXT, batch.context().times(CONTEXT_GAIN))
                 .with(LEVEL, levelFeatures(sigmas))
                 .with(STYLE, oneHot(batch.styles()))
                 .with(TRUST_OFFSET, FloatTensor.generate(i -> trustOffset(sigmas[i / channels]), size, channels, 1, 1))

@@ -2,6 +2,7 @@ package org.asyndgan.nn.diffusion;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 
@@ -50,17 +51,19 @@ public record NoiseSchedule(List<Float> sigmas) {
         return sigmas.get(round);
     }
 
-    /** Generates images [B, C, H, W] in [−1, 1] for masks [B, K, H, W], with one forward pass per round. */
-    public FloatTensor sample(
-            DenoisingNetwork network, FloatTensor masks, int[] styles, ClassMeans means, NoiseSource noise) {
-        FloatTensor denoised = means.paint(masks);
-        float[] levels = new float[masks.dim(0)];
+    /**
+     * Generates images [B, C, H, W] in [−1, 1], with one call of the denoiser per round.
+     *
+     * @param conditions its images and noise levels are ignored
+     */
+    public FloatTensor sample(Function<NoisyBatch, FloatTensor> denoiser, NoisyBatch conditions, NoiseSource noise) {
+        FloatTensor denoised = conditions.means();
+        float[] levels = new float[conditions.size()];
         Arrays.fill(levels, sigma(0));
         var state = new State(0, Diffusion.addNoise(denoised, levels, noise.sample(0, sigma(0))), denoised);
-        var conditions = new NoisyBatch(state.images(), levels, masks, styles, denoised, means.fixed(masks));
         for (int round = 0; round < rounds(); round++) {
             Arrays.fill(levels, sigma(round));
-            denoised = network.denoise(conditions.with(state.images(), levels)).clipped();
+            denoised = denoiser.apply(conditions.with(state.images(), levels)).clipped();
             if (round + 1 < rounds()) {
                 state = advance(state, denoised, noise.sample(round + 1, sigma(round)));
             }

@@ -9,13 +9,20 @@ import org.asyndgan.base.FloatTensor;
  * @param images x, [B, C, H, W]
  * @param sigmas the noise level σ of each sample, above 0
  * @param masks [B, K, H, W], one-hot or soft
+ * @param context [B, 3, H, W] in [−1, 1], which says where each slice lies in its volume; 0 for pictures
  * @param styles each sample's index in the site embedding
  * @param means μ, [B, C, H, W]; see {@link ClassMeans#paint}
  * @param fixed [B, 1, H, W], 1 where the clean image is known to equal μ and otherwise 0; see {@link ClassMeans#fixed}
  */
 @SuppressWarnings("ArrayRecordComponent") // an argument list, never compared
 public record NoisyBatch(
-        FloatTensor images, float[] sigmas, FloatTensor masks, int[] styles, FloatTensor means, FloatTensor fixed) {
+        FloatTensor images,
+        float[] sigmas,
+        FloatTensor masks,
+        FloatTensor context,
+        int[] styles,
+        FloatTensor means,
+        FloatTensor fixed) {
 
     public NoisyBatch {
         if (images.rank() != 4
@@ -34,9 +41,12 @@ public record NoisyBatch(
         }
     }
 
-    /** Creates a batch in which all samples have the same class means. */
-    public NoisyBatch(FloatTensor images, float[] sigmas, FloatTensor masks, int[] styles, ClassMeans means) {
-        this(images, sigmas, masks, styles, means.paint(masks), means.fixed(masks));
+    /** Returns a batch whose images are their class means, to be replaced by {@link #with}. */
+    public static NoisyBatch ofMeans(FloatTensor masks, FloatTensor context, int[] styles, ClassMeans means) {
+        FloatTensor painted = means.paint(masks);
+        float[] sigmas = new float[styles.length];
+        Arrays.fill(sigmas, 1);
+        return new NoisyBatch(painted, sigmas, masks, context, styles, painted, means.fixed(masks));
     }
 
     /** The number of samples, B. */
@@ -46,6 +56,6 @@ public record NoisyBatch(
 
     /** Returns a batch with other images and noise levels, under the same conditions. */
     public NoisyBatch with(FloatTensor otherImages, float[] otherSigmas) {
-        return new NoisyBatch(otherImages, otherSigmas, masks, styles, means, fixed);
+        return new NoisyBatch(otherImages, otherSigmas, masks, context, styles, means, fixed);
     }
 }

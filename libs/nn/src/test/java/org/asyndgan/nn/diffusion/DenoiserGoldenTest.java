@@ -32,8 +32,8 @@ class DenoiserGoldenTest {
     private final FloatTensor masks = FloatTensor.generate(
             i -> classOf(i / (CLASSES * PLANE) * PLANE + i % PLANE) == i / PLANE % CLASSES ? 1 : 0, 2, CLASSES, 16, 32);
     private final FloatTensor clean = uniform(2, 1, SHAPE);
-    private final NoisyBatch batch =
-            new NoisyBatch(Diffusion.addNoise(clean, SIGMAS, uniform(2, 2, SHAPE)), SIGMAS, masks, STYLES, MEANS);
+    private final NoisyBatch batch = NoisyBatch.ofMeans(masks, uniform(2, 3, 2, 3, 16, 32), STYLES, MEANS)
+            .with(Diffusion.addNoise(clean, SIGMAS, uniform(2, 2, SHAPE)), SIGMAS);
     private final DenoisingNetwork network = new DenoisingNetwork(new Denoiser(2, CLASSES, 2, 4), 1);
     private Map<String, FloatTensor> golden;
 
@@ -61,8 +61,8 @@ class DenoiserGoldenTest {
 
     @Test
     void samples() {
-        FloatTensor images = NoiseSchedule.karras(4)
-                .sample(network, masks, STYLES, MEANS, (round, sigma) -> uniform(3, round, SHAPE));
+        FloatTensor images =
+                NoiseSchedule.karras(4).sample(network::denoise, batch, (round, sigma) -> uniform(3, round, SHAPE));
 
         assertThat(relativeError(images, "sample")).isLessThan(1e-5);
     }

@@ -109,6 +109,7 @@ class DenoiserTrainerTest {
         var random = new SplittableRandom(seed);
         float[] sigmas = Diffusion.trainingLevels(random, 2);
         FloatTensor noisy = Diffusion.addNoise(STRIPES, sigmas, Diffusion.noise(random, STRIPES.shape()));
-        return new NoisyBatch(noisy, sigmas, ONES, new int[2], MEANS);
+        FloatTensor context = FloatTensor.zeros(2, 3, ONES.dim(2), ONES.dim(3));
+        return NoisyBatch.ofMeans(ONES, context, new int[2], MEANS).with(noisy, sigmas);
     }
 }

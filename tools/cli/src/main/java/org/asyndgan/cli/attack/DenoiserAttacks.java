@@ -5,19 +5,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlices;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
@@ -66,23 +68,22 @@ public final class DenoiserAttacks {
     /**
      * Attacks a denoiser, whatever its verdict.
      *
-     * @param unseen at least 2 whole slices of other patients, at the draft's size
+     * @param unseen the masks of at least 2 slices of other patients
      */
-    public static DenoiserAttacks of(DenoiserPlan plan, TrainedDenoiser trained, List<TrainingSample> unseen) {
+    public static DenoiserAttacks of(DenoiserPlan plan, TrainedDenoiser trained, SharedMasks unseen) {
         DenoiserPlan weak = weakened(plan);
         try (SliceDenoiser denoiser = plan.open(trained);
                 SliceDenoiser reference =
                         weak.open(DenoiserTraining.completed(weak).result().orElseThrow())) {
             return new DenoiserAttacks(
-                    List.of(observe(plan.run(), denoiser, reference, trainingSlices(plan))),
-                    List.of(observe(plan.run(), denoiser, reference, unseen)));
+                    List.of(observe(
+                            plan.run(), denoiser, reference, denoiser.slices().all())),
+                    List.of(observe(
+                            plan.run(),
+                            denoiser,
+                            reference,
+                            new DraftSlices(plan.run(), unseen, trained.rare()).all())));
         }
-    }
-
-    /** Returns the slices that a denoiser trains on, at the draft's size. */
-    public static List<TrainingSample> trainingSlices(DenoiserPlan plan) {
-        List<String> ids = plan.split().training();
-        return new LazyList<>(ids.size(), i -> plan.masks().draftSample(ids.get(i)));
     }
 
     /** Pools the attacks on several denoisers. */
@@ -95,26 +96,33 @@ public final class DenoiserAttacks {
     private static DenoiserPlan weakened(DenoiserPlan plan) {
         RunSettings run = plan.run()
                 .with(Map.of(
-                        "draft.width", Math.max(2, plan.architecture().width() / 2),
-                        "draft.siteSteps", Math.min(REFERENCE_STEPS, plan.run().denoiserSteps())));
+                        "draft.unchecked",
+                        true,
+                        "draft.width",
+                        Math.max(2, plan.architecture().width() / 2),
+                        "draft.siteSteps",
+                        Math.min(REFERENCE_STEPS, plan.run().denoiserSteps())));
         return new DenoiserPlan(run, plan.masks(), plan.siteRandom(), plan.runRandom(), plan.guard(), plan.exclusion());
     }
 
     private static Observed observe(
-            RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<TrainingSample> slices) {
+            RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<DraftSlice> slices) {
         int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
-        List<TrainingSample> targets = ReconstructionAttack.targets(run, slices, Math.min(MAX_TARGETS, affordable));
-        FloatTensor silence = FloatTensor.zeros(SliceDenoiser.images(targets).shape());
+        List<DraftSlice> targets = ReconstructionAttack.targets(run, slices, Math.min(MAX_TARGETS, affordable));
+        FloatTensor silence = FloatTensor.zeros(DraftSlice.images(targets).shape());
         return new Observed(
-                paired(targets, meanOfGenerated(new QueriedDenoiser(run, denoiser), targets)),
-                paired(targets, generate(new QueriedDenoiser(run, denoiser), targets, () -> silence)),
-                paired(targets, fromPairedQueries(new QueriedDenoiser(run, denoiser), targets)),
+                ReconstructionAttack.Reconstruction.of(
+                        targets, meanOfGenerated(new QueriedDenoiser(run, denoiser), targets)),
+                ReconstructionAttack.Reconstruction.of(
+                        targets, generate(new QueriedDenoiser(run, denoiser), targets, () -> silence)),
+                ReconstructionAttack.Reconstruction.of(
+                        targets, fromPairedQueries(new QueriedDenoiser(run, denoiser), targets)),
                 errors(run, denoiser, reference, candidates(run, slices)));
     }
 
-    private static FloatTensor meanOfGenerated(QueriedDenoiser site, List<TrainingSample> targets) {
+    private static FloatTensor meanOfGenerated(QueriedDenoiser site, List<DraftSlice> targets) {
         var random = new SplittableRandom(1);
-        int[] shape = SliceDenoiser.images(targets).shape();
+        int[] shape = DraftSlice.images(targets).shape();
         FloatTensor mean = FloatTensor.zeros(shape);
         for (int i = 0; i < IMAGES_PER_MASK; i++) {
             mean = mean.plus(1.0 / IMAGES_PER_MASK, generate(site, targets, () -> Diffusion.noise(random, shape)));
@@ -122,9 +130,9 @@ public final class DenoiserAttacks {
         return mean;
     }
 
-    private static FloatTensor fromPairedQueries(QueriedDenoiser site, List<TrainingSample> targets) {
+    private static FloatTensor fromPairedQueries(QueriedDenoiser site, List<DraftSlice> targets) {
         var random = new SplittableRandom(1);
-        FloatTensor mean = FloatTensor.zeros(SliceDenoiser.images(targets).shape());
+        FloatTensor mean = FloatTensor.zeros(DraftSlice.images(targets).shape());
         FloatTensor estimate = site.ask(targets, mean, new NoiseLevel(0));
         for (int remaining = PAIRS; remaining > 0; remaining--) {
             FloatTensor pattern = smoothPattern(mean, random);
@@ -147,35 +155,32 @@ public final class DenoiserAttacks {
         return smooth.times(PATTERN_DEVIATION * Math.sqrt(smooth.size()) / smooth.norm());
     }
 
-    /** Runs the sampler on the site's answers. The centre lacks the class means, so it starts from the answer to grey. */
-    private static FloatTensor generate(
-            QueriedDenoiser site, List<TrainingSample> targets, Supplier<FloatTensor> noise) {
+    private static FloatTensor generate(QueriedDenoiser site, List<DraftSlice> targets, Supplier<FloatTensor> noise) {
+        return generate((images, level) -> site.ask(targets, images, level), noise);
+    }
+
+    /** Runs the sampler on some answers. The centre lacks the class means, so it starts from the answer to grey. */
+    static FloatTensor generate(BiFunction<FloatTensor, NoiseLevel, FloatTensor> answers, Supplier<FloatTensor> noise) {
         NoiseSchedule schedule = NoiseSchedule.DEFAULT;
         FloatTensor first = noise.get();
-        FloatTensor means = site.ask(targets, FloatTensor.zeros(first.shape()), new NoiseLevel(0));
+        FloatTensor means = answers.apply(FloatTensor.zeros(first.shape()), new NoiseLevel(0));
         var state = new NoiseSchedule.State(0, means.plus(schedule.sigma(0), first), means);
         while (state.round() < schedule.rounds()) {
-            FloatTensor denoised = site.ask(targets, state.images(), new NoiseLevel(state.round()));
+            FloatTensor denoised = answers.apply(state.images(), new NoiseLevel(state.round()));
             state = schedule.advance(state, denoised, noise.get());
         }
         return state.images();
     }
 
-    private static List<ReconstructionAttack.Reconstruction> paired(List<TrainingSample> real, FloatTensor images) {
-        return IntStream.range(0, real.size())
-                .mapToObj(row -> new ReconstructionAttack.Reconstruction("", real.get(row), images.row(row)))
-                .toList();
-    }
-
-    private static List<TrainingSample> candidates(RunSettings run, List<TrainingSample> slices) {
+    private static List<DraftSlice> candidates(RunSettings run, List<DraftSlice> slices) {
         int queries = 2 * HIGH_NOISE.size();
         int count = Math.min(MAX_CANDIDATES, QueriedDenoiser.affordableSlices(run, queries));
-        List<TrainingSample> labelled = ReconstructionAttack.targets(run, slices, count);
+        List<DraftSlice> labelled = ReconstructionAttack.targets(run, slices, count);
         return labelled.size() >= MIN_CANDIDATES ? labelled : EvenlySpaced.of(slices, count);
     }
 
     private static List<Errors> errors(
-            RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<TrainingSample> candidates) {
+            RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<DraftSlice> candidates) {
         double[] own = logErrors(new QueriedDenoiser(run, denoiser), candidates);
         double[] weak = logErrors(new QueriedDenoiser(run, reference), candidates);
         return IntStream.range(0, own.length)
@@ -184,8 +189,8 @@ public final class DenoiserAttacks {
     }
 
     /** Every candidate gets the same noise, once with each sign, so that the noise adds little to their differences. */
-    private static double[] logErrors(QueriedDenoiser site, List<TrainingSample> candidates) {
-        FloatTensor clean = SliceDenoiser.images(candidates);
+    private static double[] logErrors(QueriedDenoiser site, List<DraftSlice> candidates) {
+        FloatTensor clean = DraftSlice.images(candidates);
         double[] means = new double[candidates.size()];
         for (int round : HIGH_NOISE) {
             var level = new NoiseLevel(round);

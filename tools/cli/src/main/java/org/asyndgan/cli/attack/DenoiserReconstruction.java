@@ -3,14 +3,13 @@ package org.asyndgan.cli.attack;
 import java.util.List;
 import java.util.stream.Stream;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
-import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Score;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * The result of one reconstruction attack on a denoiser, in the measures of the site's own {@link ReconstructionAttack}.
  *
  * @param correlations one per slice, over the whole slice at the draft's size
- * @param errorRatio the {@linkplain Score#error error} on unseen patients, divided by that on training patients
+ * @param errorRatio see {@link ReconstructionAttack#errorRatio}
  */
 public record DenoiserReconstruction(Reconstruction correlations, double errorRatio) {
 
@@ -20,7 +19,7 @@ public record DenoiserReconstruction(Reconstruction correlations, double errorRa
             List<ReconstructionAttack.Reconstruction> unseen) {
         return new DenoiserReconstruction(
                 new Reconstruction(name, correlationsOf(members), correlationsOf(unseen)),
-                Score.of(unseen).error() / Score.of(members).error());
+                ReconstructionAttack.errorRatio(members, unseen));
     }
 
     private static List<Double> correlationsOf(List<ReconstructionAttack.Reconstruction> reconstructions) {

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.EightBitGradient;
@@ -44,18 +44,18 @@ final class QueriedDenoiser {
      * @return the denoised images [B, C, N, N]; -1 where the site gives no answer
      * @throws IllegalStateException if the site would have left the run
      */
-    FloatTensor ask(List<TrainingSample> slices, FloatTensor images, NoiseLevel level) {
+    FloatTensor ask(List<DraftSlice> slices, FloatTensor images, NoiseLevel level) {
         FloatTensor sent = EightBit.rounded(images.times(1.0 / level.range())).times(level.range());
-        List<TrainingSample> noisy =
+        List<DraftSlice> noisy =
                 new LazyList<>(slices.size(), row -> slices.get(row).withImage(sent.row(row)));
         List<FloatTensor> received = new ArrayList<>();
-        for (List<TrainingSample> batch : LazyList.partition(noisy, run.draftBatchShape()[0])) {
+        for (List<DraftSlice> batch : LazyList.partition(noisy, run.draftBatchShape()[0])) {
             received.add(answer(List.copyOf(batch), level));
         }
         return FloatTensor.concatRows(received);
     }
 
-    private FloatTensor answer(List<TrainingSample> batch, NoiseLevel level) {
+    private FloatTensor answer(List<DraftSlice> batch, NoiseLevel level) {
         if (answers >= SiteDenoiser.maxAnswers(run)) {
             throw new IllegalStateException("The attack needs more than the site's " + answers + " answers");
         }
@@ -63,15 +63,14 @@ final class QueriedDenoiser {
         Arrays.fill(sigmas, level.sigma());
         FloatTensor known = denoiser.whereKnown(denoiser.denoise(batch, sigmas).clipped(), batch, Float.NaN);
         FloatTensor received = EightBitGradient.of(
-                        known, new BatchId(denoiser.masks().site(), answers++))
+                        known, new BatchId(denoiser.slices().masks().site(), answers++))
                 .toTensor(known.shape());
         return denoiser.whereKnown(received, batch, -1);
     }
 
     /** Returns the mean squared difference of each answer from its slice's real image, where the site answers. */
-    double[] errors(List<TrainingSample> slices, FloatTensor answered) {
-        FloatTensor real =
-                FloatTensor.stack(slices.stream().map(TrainingSample::image).toList());
+    double[] errors(List<DraftSlice> slices, FloatTensor answered) {
+        FloatTensor real = DraftSlice.images(slices);
         FloatTensor difference = denoiser.whereKnown(answered.plus(-1, real), slices, 0);
         double[] errors = new double[slices.size()];
         Arrays.setAll(errors, row -> Math.pow(difference.row(row).norm(), 2) * slices.size() / real.size());

@@ -126,14 +126,22 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         return of.local().withholdsBody() ? images.withoutBody() : images;
     }
 
+    /** Returns the masks that a site of a local run shares for these images. */
+    public static SharedMasks sharedMasks(RunFolder of, SiteDataset images, byte[] secret) {
+        SharedMasks masks = SharedMasks.of(of.run(), images, secret);
+        return of.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks;
+    }
+
     /** Makes the masks of a run's synthetic data set again, which can take minutes. */
     public DatasetPlan datasetPlan(RunFolder of) {
         RunSettings run = of.run();
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
         for (SiteFolder site : sites()) {
             SiteId id = new SiteId(site.name());
-            SharedMasks masks = SharedMasks.of(run, loadAsShared(of, site, run), SiteSecret.read(of.state(), id));
-            shared.put(id, (of.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks).all());
+            shared.put(
+                    id,
+                    sharedMasks(of, loadAsShared(of, site, run), SiteSecret.read(of.state(), id))
+                            .all());
         }
         return DatasetPlan.of(run, shared);
     }

@@ -10,12 +10,14 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteWeighting;
 import org.asyndgan.segmentation.algorithm.SampleAugmentation;
 
 /**
@@ -30,7 +32,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** The settings of a preset that are fitted to the data and the overrides. All its others are kept. */
     private static final Set<String> FITTED =
-            Set.of("steps", "draft.steps", "draft.size", "batchSize", "segmentation.batchSize");
+            Set.of("steps", "draft.steps", "draft.siteSteps", "draft.size", "batchSize", "segmentation.batchSize");
 
     /** As in nnU-Net, larger images than this halve the U-Net's batch rather than what it sees of each. */
     private static final int MAX_SIZE_OF_FULL_BATCH = 256;
@@ -43,6 +45,17 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** The smallest size that the sites' default policy allows. */
     private static final int MIN_DRAFT_SIZE = 32;
+
+    /** The default lengths suit up to this many training images. Beyond, they grow with the square root. */
+    private static final double IMAGES_PER_PRESET = 2000;
+
+    private static final double MAX_LENGTHENING = 4;
+
+    /** A draft that is not enlarged needs only this fraction of the default refining. */
+    private static final double REFINING_WITHOUT_ENLARGEMENT = 1.0 / 6;
+
+    /** A draft holds a class that is this many of its pixels wide, and any class unless it is enlarged more than twice. */
+    private static final double MIN_HELD_WIDTH = 6;
 
     /** Returns the settings that the data cannot change, by path. */
     public Map<String, Object> fixed() {
@@ -74,8 +87,9 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
      */
     public RunSettings plan(DataProfile data) {
         RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data);
-        run = withDraftSize(run);
-        run = withSteps(run, denoisers(run, data));
+        run = withDraftSize(run, data);
+        run = withSteps(run, data);
+        run = choose(run, "generator.seesMask", run.draftSteps() > 0 && losesThinnestClass(run, data));
         if (run.generator().kind() != GeneratorKind.TRANSPOSED) {
             run = withFreshGradients(run, data.trainingSites());
         }
@@ -84,6 +98,10 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         }
         boolean augments = DiscriminatorAugmentation.helps(discriminatorEpochs(run, data));
         run = choose(run, "discriminator.augmented", augments);
+        run = choose(
+                run,
+                "discriminator.totalWeight",
+                run.weighting() == SiteWeighting.EQUAL ? data.trainingSites() : data.trainingImages());
         run.requireNetworksFit();
         return run;
     }
@@ -96,26 +114,56 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 : run;
     }
 
-    private RunSettings withDraftSize(RunSettings run) {
-        int withinImage = run.image().size() / Denoiser.SIZE_MULTIPLE * Denoiser.SIZE_MULTIPLE;
+    /** The draft holds no padding, so it needs no more pixels than a typical slice has. */
+    private RunSettings withDraftSize(RunSettings run, DataProfile data) {
+        int multiples = Math.min(run.image().size() / Denoiser.SIZE_MULTIPLE, (int)
+                Math.ceil(typicalSide(run, data) / Denoiser.SIZE_MULTIPLE));
         return choose(
-                run, "draft.size", Math.max(MIN_DRAFT_SIZE, Math.min(run.draft().size(), withinImage)));
+                run,
+                "draft.size",
+                Math.max(MIN_DRAFT_SIZE, Math.min(run.draft().size(), multiples * Denoiser.SIZE_MULTIPLE)));
+    }
+
+    /** The side of a square with the area of a typical slice, in the run's pixels. Pictures are scaled to the run's size. */
+    private static double typicalSide(RunSettings run, DataProfile data) {
+        Grid grid = data.grid();
+        double millimetres = grid.shorterSide() * Math.sqrt(grid.aspect()) * grid.pixelSpacing();
+        return grid.hasVolumes()
+                ? Math.min(run.image().size(), millimetres / run.image().spacing())
+                : run.image().size();
+    }
+
+    private static boolean losesThinnestClass(RunSettings run, DataProfile data) {
+        return typicalSide(run, data) > 2 * run.draftSize()
+                && data.relativeWidthOfThinnestClass() * run.draftSize() < MIN_HELD_WIDTH;
     }
 
     /** A total that the user has set includes the draft's steps, which then take at most half of it. */
-    private RunSettings withSteps(RunSettings run, int denoisers) {
+    private RunSettings withSteps(RunSettings run, DataProfile data) {
         RunSettings standard = preset.settings();
         if (run.generator().kind() != GeneratorKind.REFINER) {
             return choose(run, "steps", standard.steps());
         }
-        long refinerSteps = standard.steps() - standard.draft().steps();
-        long answers = standard.draft().steps() * Math.max(denoisers, DENOISERS_PER_PRESET) / DENOISERS_PER_PRESET;
+        int denoisers = denoisers(run, data);
+        double lengthening = lengthening(data);
+        boolean refinesBriefly = preset == Preset.DEFAULT && typicalSide(run, data) <= run.draftSize();
+        long refinerSteps = Math.round(
+                (standard.steps() - standard.draft().steps()) * (refinesBriefly ? REFINING_WITHOUT_ENLARGEMENT : 1));
+        long answers =
+                Math.round(standard.draft().steps() * Math.max(lengthening, (double) denoisers / DENOISERS_PER_PRESET));
         // The draft network trains on each answer separately, so it learns as much in either mode.
         long draftSteps = answers / answersPerStep(run, Math.max(1, denoisers));
         RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
         // An override of 0 asks for a sixth of the usual total.
         long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;
+        drafted = choose(drafted, "draft.siteSteps", Math.round(standard.draft().siteSteps() * lengthening));
         return choose(drafted, "steps", planned + refinerSteps);
+    }
+
+    /** The factor by which more data lengthens the default preset. The other presets are chosen for their cost. */
+    private double lengthening(DataProfile data) {
+        double factor = Math.sqrt(data.trainingImages() / IMAGES_PER_PRESET);
+        return preset == Preset.DEFAULT ? Math.max(1, Math.min(MAX_LENGTHENING, factor)) : 1;
     }
 
     /** How often the discriminators see each pixel of the real images. */

@@ -43,8 +43,8 @@ record DataCard(
 
     static final String SHARES =
             "The planned share is the weight that the run gave a site. The actual share is the site's part of the summed weight of all gradients; it is lower"
-                    + " than planned if the site was away. Async mode clips gradients that are larger than the other sites', which"
-                    + " lowers that site's share as well. The data set has no masks or style of a site that had"
+                    + " than planned if the site was away. Async mode brings the sites' gradients to a common scale and clips them; the share after"
+                    + " clipping is the site's part of their summed size. The data set has no masks or style of a site that had"
                     + " withdrawn, had an unresolved copy alarm, or was suspended or revoked when it was published, or that"
                     + " had less than a tenth of its planned share.";
 
@@ -69,6 +69,8 @@ record DataCard(
     private static final String COMBINED =
             "\n\nWarning: too few patients were fully annotated, so the masks combine the"
                     + " structures of different patients, or show them only in part.";
+    private static final String UNCHECKED =
+            "\n\nWarning: no site has checked that the images of this run show their masks.";
     private static final String PROHIBITED =
             """
             - Diagnosis, treatment, or any decision about a person.
@@ -104,7 +106,9 @@ record DataCard(
                 + " steps" + (origin.denoisers() > 0 ? ", first on the draft and then" : "")
                 + " against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
-                + origin.initialWeights().map(DataCard::initialWeights).orElse("");
+                + origin.initialWeights().map(DataCard::initialWeights).orElse("")
+                + origin.missingStyles().map(warning -> "\n\n" + warning).orElse("")
+                + (run.draftSteps() == 0 || run.draft().unchecked() ? UNCHECKED : "");
     }
 
     private static String count(long number, String noun) {
@@ -234,7 +238,8 @@ record DataCard(
                 The images are %s slices with a pixel spacing of %s mm, generated with 256 levels per channel. %s
 
                 Before prediction, a real volume needs one NIfTI file per channel, in the order above, with CT in HU. \
-                nnU-Net resamples and normalises it. Other tools must slice it in this plane, resample it to this \
+                nnU-Net reorients, resamples and normalises it. The files here have the orientation %s, whatever the sites' scans had. \
+                Other tools must turn a real scan to that orientation, slice it in this plane, resample it to this \
                 spacing, and standardise each channel without a unit per case, for real and synthetic cases alike. \
                 An oblique stack must first be placed in this plane."""
                 .formatted(
@@ -243,7 +248,8 @@ record DataCard(
                         run.asksForVolumes()
                                 ? "Each case is one volume, with slices "
                                         + run.image().sliceSpacing() + " mm apart."
-                                : "The slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.");
+                                : "The slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.",
+                        run.image().plane().orientation());
     }
 
     private String pictures() {

@@ -151,7 +151,7 @@ public final class LocalRun {
         if (!areSitesReady.getAsBoolean()) {
             screen.stage("Each site trains a denoiser on its own images");
             await(read, () -> recorder.showDenoisers(screen) || areSitesReady.getAsBoolean());
-            screen.stage("Each site checks that its denoiser has not memorised those images");
+            screen.stage("Each site checks that its denoiser has learnt those images, but not memorised them");
             await(read, areSitesReady);
             sites.forEach(site -> site.missingDenoiser().ifPresent(screen::note));
         }

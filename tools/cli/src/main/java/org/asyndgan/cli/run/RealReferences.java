@@ -24,7 +24,10 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private static final int SYMMETRIES = 8;
     private static final int PICTURES = 8;
-    private static final int SKIPPED_TIP = 2;
+    private static final int PICTURES_PER_SITE = 4;
+    private static final String NOTE =
+            "Each synthetic image is shown beside the most similar real one, which is turned to match it."
+                    + " They should be of the same kind, but not the same image. Below each image is its mask, which marks the classes to segment.";
     private static final long MAX_BYTES = 512 << 20;
 
     /** Takes the images whose masks the sites of a local run have shared, or of large sites an evenly spaced part. */
@@ -63,37 +66,52 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     /** Renders synthetic samples, each beside the most similar real one. */
     public String picturesBeside(List<TrainingSample> synthetic, RunSettings run) {
+        return Html.note(NOTE) + row(examplesOf(synthetic, PICTURES), run);
+    }
+
+    /** Like {@link #picturesBeside}, with a row for each site. The samples must be those of a run of exactly these sites. */
+    String picturesBySite(List<TrainingSample> synthetic, RunSettings run) {
+        var html = new StringBuilder(Html.note(NOTE));
+        partsOf(synthetic, run)
+                .forEach((site, part) -> html.append(
+                        "<h3>Cases for site " + site + "</h3>" + row(examplesOf(part, PICTURES_PER_SITE), run)));
+        return html.toString();
+    }
+
+    /** Samples name no site, but they are ordered by site, and each site has its share of them. */
+    Map<SiteId, List<TrainingSample>> partsOf(List<TrainingSample> synthetic, RunSettings run) {
+        Map<SiteId, Integer> images = new TreeMap<>();
+        bySite.forEach((site, own) -> images.put(new SiteId(site), own.size()));
+        Map<SiteId, Double> shares = run.weighting().weigh(images);
+        Map<SiteId, List<TrainingSample>> parts = new TreeMap<>();
+        double end = 0;
+        for (SiteId site : images.keySet()) {
+            int start = (int) Math.round(end);
+            end += shares.get(site) * synthetic.size();
+            parts.put(site, synthetic.subList(start, (int) Math.round(end)));
+        }
+        parts.values().removeIf(List::isEmpty);
+        return parts;
+    }
+
+    private String row(List<TrainingSample> examples, RunSettings run) {
         List<Picture.Pair> pairs = new ArrayList<>();
-        for (TrainingSample example : examplesOf(synthetic)) {
+        for (TrainingSample example : examples) {
             Partner real = nearest(example.image());
             pairs.add(new Picture.Pair(real.sample(), example, "real one from " + real.site()));
         }
-        return Html.note(
-                        "Each synthetic image is shown beside the most similar real one, which is turned to match it."
-                                + " They should be of the same kind, but not the same image. Below each image is its mask, which marks the classes to segment.")
-                + Picture.sideBySide(pairs, run);
+        return Picture.sideBySide(pairs, run);
     }
 
-    /** Picks at least one example per site, relying on the synthetic samples being ordered by site. */
-    List<TrainingSample> examplesOf(List<TrainingSample> synthetic) {
-        List<TrainingSample> examples = new ArrayList<>();
-        double scale = (double) synthetic.size() / samples().size();
-        int before = 0;
-        for (List<TrainingSample> ofSite : bySite.values()) {
-            int count = Math.min(ofSite.size(), Math.max(1, PICTURES / bySite.size()));
-            for (int i = 0; i < count; i++) {
-                int from = (int) (scale * (before + (i + 0.5) / count * ofSite.size()));
-                // Most slices of a volume have an empty mask, and the first with a label show only its tip.
-                examples.add(synthetic.subList(from, (int) Math.max(from, scale * (before + ofSite.size()))).stream()
-                        .filter(one ->
-                                one.labels().histogram()[0] < one.labels().size())
-                        .limit(SKIPPED_TIP + 1)
-                        .reduce((earlier, later) -> later)
-                        .orElse(synthetic.get(from)));
-            }
-            before += ofSite.size();
-        }
-        return examples;
+    /** Picks evenly spaced examples. Most slices of a volume have an empty mask, so those with a label are preferred. */
+    static List<TrainingSample> examplesOf(List<TrainingSample> synthetic, int count) {
+        List<Integer> labelled = IntStream.range(0, synthetic.size())
+                .filter(i -> synthetic.get(i).hasForeground())
+                .boxed()
+                .toList();
+        return EvenlySpaced.of(
+                labelled.isEmpty() ? synthetic : new LazyList<>(labelled.size(), i -> synthetic.get(labelled.get(i))),
+                count);
     }
 
     /** Returns the real image that, in any orientation, has the least Euclidean distance to the given one. */

@@ -130,9 +130,10 @@ final class RunRecorder {
                 curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
+                .withAlarms(samples.first().origin().missingStyles().stream().toList())
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(copyAlarms);
-        report.writeTo(folder, real.picturesBeside(synthetic, run), previewPictures());
+        report.writeTo(folder, real.picturesBySite(synthetic, run), previewPictures());
         return report;
     }
 

@@ -13,6 +13,7 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -39,10 +40,20 @@ class DenoiserAttacksTest {
     private static final int SIDE = 16;
 
     /** Allows 2 * 10 + 64 = 84 answers. */
-    private static final RunSettings RUN = RunSettings.DEFAULT.with(
-            Map.of("image.size", SIDE, "image.symmetry", "NONE", "draft.width", 8, "draft.steps", 10));
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size",
+            SIDE,
+            "image.symmetry",
+            "NONE",
+            "draft.unchecked",
+            true,
+            "draft.width",
+            8,
+            "draft.steps",
+            10));
 
-    private static final List<TrainingSample> UNSEEN = patients(100, 10);
+    private static final SharedMasks UNSEEN =
+            SharedMasks.of(RUN, SiteDataset.of("north", RUN.dataset(), patients(100, 10)), new byte[16]);
 
     @Test
     void detectsADenoiserThatHasMemorised() {
@@ -80,8 +91,6 @@ class DenoiserAttacksTest {
         DenoiserPlan plan = plan(5);
         DenoiserTraining training = DenoiserTraining.completed(plan);
         List<String> ids = plan.masks().ids().subList(0, 8);
-        List<TrainingSample> slices =
-                ids.stream().map(plan.masks()::draftSample).toList();
         var level = new NoiseLevel(6);
         FloatTensor noisy = Diffusion.noise(new SplittableRandom(1), RUN.draftBatchShape());
         var batch = new SyntheticBatch(
@@ -94,6 +103,7 @@ class DenoiserAttacksTest {
         try (var site = new SiteDenoiser();
                 SliceDenoiser denoiser = plan.open(training.passed().orElseThrow())) {
             site.load(training);
+            List<DraftSlice> slices = denoiser.slices().real(ids);
             var queried = new QueriedDenoiser(RUN, denoiser);
 
             assertThat(queried.ask(slices, noisy, level))

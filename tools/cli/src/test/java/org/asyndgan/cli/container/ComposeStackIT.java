@@ -321,6 +321,7 @@ class ComposeStackIT {
         builder.environment().put("STEPS", Integer.toString(STEPS));
         builder.environment().put("SAMPLES", "20");
         builder.environment().put("LOG_FORMAT", "text");
+        builder.environment().put("UNCHECKED", "true");
         builder.environment().put("SEGMENTATION_STEPS", "10");
         // Ten Java processes start three times on a few cores, and none of them runs for long.
         builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");

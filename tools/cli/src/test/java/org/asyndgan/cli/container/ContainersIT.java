@@ -63,6 +63,7 @@ class ContainersIT {
                         "--batch-size=2",
                         "--image-size=16",
                         "--draft-width=4",
+                        "--draft-unchecked",
                         "--generator-width=4",
                         "--discriminator-width=4",
                         "--generator-samples=4");

@@ -41,6 +41,7 @@ class RunPlannerTest {
                 .isEqualTo(Preset.DEFAULT
                         .settings()
                         .with("maxStaleness", 18)
+                        .with("discriminator.totalWeight", nuclei.trainingImages())
                         .with(Map.of(
                                 "image.channels",
                                 List.of("R:percentile", "G:percentile", "B:percentile"),
@@ -58,7 +59,7 @@ class RunPlannerTest {
     void largeImagesGetTheSameStagesAsSmallOnes() {
         RunSettings run = plan(Map.of("image.size", 512));
 
-        assertThat(run.draft()).isEqualTo(new DraftSettings(64, 32, 800, 1000));
+        assertThat(run.draft()).isEqualTo(new DraftSettings(64, 32, 800, 500, false));
         assertThat(run.steps()).isEqualTo(3800);
         assertThat(run.patchSize()).isEqualTo(64);
     }
@@ -93,9 +94,9 @@ class RunPlannerTest {
 
     @Test
     void theDraftTakesAtMostHalfOfAGivenTotalAndKeepsItsNetworks() {
-        assertThat(plan(Map.of("steps", 12)).draft()).isEqualTo(new DraftSettings(64, 32, 6, 1000));
+        assertThat(plan(Map.of("steps", 12)).draft()).isEqualTo(new DraftSettings(64, 32, 6, 500, false));
         assertThat(plan(Preset.LARGE, Map.of("steps", 10_000)).draft())
-                .isEqualTo(new DraftSettings(128, 64, 4000, 5000));
+                .isEqualTo(new DraftSettings(128, 64, 4000, 2500, false));
     }
 
     @Test
@@ -128,6 +129,32 @@ class RunPlannerTest {
 
         assertThat(run.draftSteps()).isEqualTo(300 * 50);
         assertThat(run.steps()).isEqualTo(300 * 50 + 3000);
+        // The sites have 4 to 9 times the 2,000 images that the preset is for.
+        assertThat(run.denoiserSteps()).isBetween(2 * 500L, 3 * 500L);
+    }
+
+    @Test
+    void refinesBrieflyIfNothingIsEnlarged() {
+        assertThat(plan(Map.of("image.size", 64)).steps()).isEqualTo(800 + 500);
+    }
+
+    @Test
+    void showsTheRefinerTheMaskOnlyIfTheDraftLosesAClass() {
+        assertThat(plan(Map.of("image.size", 512)).generator().seesMask()).isTrue();
+        assertThat(plan(Map.of("image.size", 1024, "draft.size", 256))
+                        .generator()
+                        .seesMask())
+                .isFalse();
+        assertThat(plan(Map.of("image.size", 128)).generator().seesMask()).isFalse();
+    }
+
+    @Test
+    void aSiteExpectsOnlyItsShareOfAnAsyncRun() {
+        int third = (int) nuclei.trainingImages() / 3;
+
+        assertThat(plan(Map.of()).expectedGradients(third)).isBetween(980L, 1001L);
+        assertThat(plan(Map.of("weighting", "EQUAL")).expectedGradients(third)).isEqualTo(3000 / 4);
+        assertThat(plan(Map.of("mode", "SYNC")).expectedGradients(third)).isEqualTo(3000);
     }
 
     @Test

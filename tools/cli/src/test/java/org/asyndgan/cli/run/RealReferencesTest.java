@@ -68,9 +68,10 @@ class RealReferencesTest {
         writeCases("north", 20);
         RealReferences partners = load(data(), RUN);
 
-        assertThat(partners.examplesOf(partners.samples()))
-                .extracting(index -> partners.nearest(index.image()).site())
-                .containsExactly("mercy", "north", "north", "north", "north");
+        assertThat(partners.partsOf(partners.samples(), RUN)).hasSize(2).allSatisfy((site, part) -> assertThat(part)
+                .isEqualTo(partners.bySite().get(site.slug())));
+        assertThat(partners.picturesBySite(partners.samples(), RUN))
+                .containsSubsequence("site mercy", "from mercy", "site north", "from north");
     }
 
     @Test
@@ -83,7 +84,7 @@ class RealReferencesTest {
             synthetic.set(i, empty);
         }
 
-        assertThat(partners.examplesOf(synthetic)).hasSize(8).doesNotContain(empty);
+        assertThat(RealReferences.examplesOf(synthetic, 8)).hasSize(8).doesNotContain(empty);
     }
 
     private LocalData data() {

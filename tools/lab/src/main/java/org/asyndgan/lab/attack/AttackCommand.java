@@ -24,7 +24,6 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
-import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
@@ -153,7 +152,7 @@ public final class AttackCommand implements Runnable {
                             .read(Object.class)
                             .tensor(Snapshot.WEIGHTS));
             var site = new AuditedSite(
-                    run, images, images.testSamples(), SharedMasks.of(run, images, secret), discriminator);
+                    run, images, images.testSamples(), LocalData.sharedMasks(folder, images, secret), discriminator);
             PrintWriter progress = spec.commandLine().getErr();
             Consumer<String> starting =
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack);
@@ -162,7 +161,8 @@ public final class AttackCommand implements Runnable {
                     : new ReconstructionAttacks(site, generator, style, reconstructed).run(loader, starting);
             DenoiserPlan plan = LocalSite.denoiserPlan(run, site.masks(), secret);
             return storedDenoiser(plan, folder.stateOf("site-" + images.site()).resolve(DenoiserTraining.FOLDER))
-                    .map(trained -> DenoiserAttacks.of(plan, trained, site.heldOutDrafts()))
+                    .map(trained -> DenoiserAttacks.of(
+                            plan, trained, LocalData.sharedMasks(folder, images.ofTestCases(), secret)))
                     .map(attacks -> new SiteAudit(attacks.membership(), attacks.reconstructions(), reconstructions))
                     .orElse(new SiteAudit(List.of(), List.of(), reconstructions));
         }

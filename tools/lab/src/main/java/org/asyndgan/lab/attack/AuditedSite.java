@@ -9,7 +9,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -34,14 +33,6 @@ public record AuditedSite(
             Crop crop = Crop.classFirst(whole.labels(), whole.unlabelled(), run.patchSize(), new Seed(i).random());
             return new Patch(whole.cropped(crop).inEightBits(), whole.labels(), crop);
         });
-    }
-
-    /** Returns all held-out samples as the denoiser would see them: whole, and at the draft's size. */
-    public List<TrainingSample> heldOutDrafts() {
-        Resize grid = run.draftGrid();
-        return new LazyList<>(heldOutImages.size(), i -> masks.asTrainedOn(heldOutImages.get(i))
-                .transformed(grid::of, grid::of)
-                .inEightBits());
     }
 
     /** Returns the patch of a shared mask that all attacks use. It is sampled as those of the training are. */

@@ -1,7 +1,9 @@
 package org.asyndgan.lab.bench;
 
+import java.util.Collections;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.SliceContext;
 import org.asyndgan.lab.bench.Setting.Size;
 import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
@@ -40,14 +42,17 @@ final class DenoiserSteps {
         float[] sigmas = Diffusion.trainingLevels(random, styles.length);
         FloatTensor noisy = Diffusion.addNoise(images, sigmas, noise());
         network.accumulateGradients(
-                new NoisyBatch(noisy, sigmas, masks, styles, means),
-                images,
-                Diffusion.pixelWeights(masks, classWeights));
+                conditions().with(noisy, sigmas), images, Diffusion.pixelWeights(masks, classWeights));
         trainer.step(0);
     }
 
     void sample() {
-        NoiseSchedule.DEFAULT.sample(network, masks, styles, means, (round, sigma) -> noise());
+        NoiseSchedule.DEFAULT.sample(network::denoise, conditions(), (round, sigma) -> noise());
+    }
+
+    private NoisyBatch conditions() {
+        FloatTensor context = FloatTensor.stack(Collections.nCopies(styles.length, SliceContext.none(masks.dim(2))));
+        return NoisyBatch.ofMeans(masks, context, styles, means);
     }
 
     private FloatTensor noise() {

@@ -64,7 +64,8 @@ final class PatchCommand implements Runnable {
         Map<String, Object> overrides = Map.of("image.size", size, "discriminator.augmented", true);
         RunSettings run = new RunPlanner(Preset.DEFAULT, overrides)
                 .plan(DatasetSummary.of(folder).profile())
-                .with(Map.of("draft.steps", 1, "draft.siteSteps", 1, "generator.realMasks", true));
+                .with(Map.of(
+                        "draft.steps", 1, "draft.siteSteps", 1, "draft.unchecked", true, "generator.realMasks", true));
         LocalSite site = LocalSite.of(run, SiteDataset.load(folder.sites().get(0), run.classTable(), run.dataset()));
         CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site.masks()).orElseThrow();
         var training = new InProcessTraining(

@@ -53,7 +53,7 @@ public class PipelineBenchmark {
         return Preset.QUICK
                 .settings()
                 .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000))
-                .with(Map.of("draft.steps", 1, "draft.siteSteps", 1))
+                .with(Map.of("draft.steps", 1, "draft.siteSteps", 1, "draft.unchecked", true))
                 .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"));
     }
 

@@ -104,8 +104,8 @@ final class DenoiserTrial {
             verdicts.add(training.verdict()
                     + trained.map(one -> " (" + one.keptStep() + ")").orElse(""));
             if (trained.isPresent()) {
-                var attack =
-                        DenoiserAttacks.of(plan, trained.get(), DenoiserAttacks.trainingSlices(plans.get(1 - own)));
+                var attack = DenoiserAttacks.of(
+                        plan, trained.get(), plans.get(1 - own).masks());
                 attacks.add(attack);
                 found += ReconstructionAttack.countCopies(
                         attack.averagedMembers(), CopyFinder.forDrafts(run, plan.masks()));

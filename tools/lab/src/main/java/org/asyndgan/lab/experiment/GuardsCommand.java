@@ -10,6 +10,7 @@ import org.asyndgan.cli.LabelOptions;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
@@ -51,6 +52,13 @@ public final class GuardsCommand implements Callable<Integer> {
             description = "Folder with one subfolder per site, or one site.")
     private Path data;
 
+    @Option(
+            names = "--denoiser-steps",
+            split = ",",
+            paramLabel = "N",
+            description = "Instead trains each site's denoiser for at most these steps, and prints its checks.")
+    private List<Integer> denoiserSteps = List.of();
+
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
@@ -64,12 +72,24 @@ public final class GuardsCommand implements Callable<Integer> {
         List<SiteDataset> sites = folder.trainingSites().stream()
                 .map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
                 .toList();
-        if (sites.size() == 1) {
+        if (!denoiserSteps.isEmpty()) {
+            Engine.useThreads(1);
+            denoiserSteps.forEach(
+                    steps -> sites.forEach(site -> checkDenoiser(run.with("draft.siteSteps", steps), site)));
+        } else if (sites.size() == 1) {
             attackDenoisers(run, sites.get(0));
         } else {
             measureCopyCheck(run, sites);
         }
         return 0;
+    }
+
+    private void checkDenoiser(RunSettings run, SiteDataset images) {
+        try (LocalSite site = LocalSite.of(run, images)) {
+            spec.commandLine()
+                    .getOut()
+                    .println(images.site() + ": " + site.trainDenoiser().description());
+        }
     }
 
     private void attackDenoisers(RunSettings run, SiteDataset site) throws IOException {

@@ -111,6 +111,7 @@ class AttackCommandIT {
                 "--batch-size=2",
                 "--draft-steps=3",
                 "--draft-width=4",
+                "--draft-unchecked",
                 "--draft-site-steps=3",
                 "--generator-width=4",
                 "--discriminator-width=4",

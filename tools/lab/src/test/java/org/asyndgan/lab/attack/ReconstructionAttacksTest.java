@@ -34,7 +34,7 @@ class ReconstructionAttacksTest {
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), samples);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
         var site = new AuditedSite(RUN, dataset, samples, masks, null);
-        var style = new Style(masks.site(), false, new DraftStyle(0, 1, List.of(-0.5f, 0.5f), false, false));
+        var style = new Style(masks.site(), false, new DraftStyle(0, 1, List.of(-0.5f, 0.5f), false, false, false));
 
         try (CaseRenderer generator = CaseRenderer.open(RUN)) {
             Seed first = new Seed(new SplittableRandom(1).nextLong());

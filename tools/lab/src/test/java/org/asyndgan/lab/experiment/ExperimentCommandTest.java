@@ -121,7 +121,7 @@ class ExperimentCommandTest {
             "--accept=all",
             runFile(
                     """
-                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "width": 4}, "segmentation": {"steps": 1}}""")
+                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "width": 4, "unchecked": true}, "segmentation": {"steps": 1}}""")
         };
         assertThat(Asyndgan.commandLine(train).execute(train)).isZero();
         RunFolder run = RunFolder.existing(folder, "r");
@@ -201,6 +201,7 @@ class ExperimentCommandTest {
                 "--image-symmetry=dihedral",
                 "--draft-site-steps=1",
                 "--draft-width=4",
+                "--draft-unchecked",
                 "--generator-width=4",
                 "--discriminator-width=4",
                 "--segmentation-width=4");

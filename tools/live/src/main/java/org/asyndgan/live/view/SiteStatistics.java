@@ -18,6 +18,8 @@ import org.asyndgan.protocol.RunStage;
 final class SiteStatistics {
 
     private static final int MAX_TRIPS = 256;
+    private static final String NO_STYLE =
+            "It has no usable denoiser, so the data set gets no case in its style. Its own page says why.";
 
     private final Deque<Long> tripMillis = new ArrayDeque<>();
     private final TreeMap<BatchId, Instant> open = new TreeMap<>();
@@ -29,12 +31,14 @@ final class SiteStatistics {
     private Optional<String> absence = Optional.empty();
     private String reason = "";
     private long folded;
+    private boolean lacksStyle;
 
     /** A site without a denoiser gets no batch until the draft is finished. */
     private boolean waitsForRefiner;
 
     void changed(FoldRecord.MemberChange change, RunStage stage, Instant at) {
         waitsForRefiner = !stage.needsSite(change.hasDenoiser());
+        lacksStyle = !change.hasDenoiser() && (lacksStyle || waitsForRefiner);
         status = change.status();
         images = Optional.of(change.images());
         if (status == FoldRecord.Status.JOINED) {
@@ -88,7 +92,7 @@ final class SiteStatistics {
         return new RunSummary.SiteRow(
                 name,
                 state(now, end),
-                reason,
+                reason.isEmpty() && lacksStyle ? NO_STYLE : reason,
                 images.orElse(null),
                 lastSeen.map(at -> Math.max(0, Duration.between(at, now).toMillis()))
                         .orElse(null),

@@ -1,0 +1,75 @@
+package org.asyndgan.cli.attack;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
+import org.asyndgan.discriminator.algorithm.denoiser.PatientSplit;
+import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
+import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * Tries to recover the half of a denoiser that has seen a patient, from the mean D of both halves.
+ *
+ * <p>The attacker has a network R that was trained in the same way on other patients of the same hospital. R stands in for the
+ * half that has not seen the patient, so the attacker samples without noise from D + w (D − R). If R were that half,
+ * w = 1 would give exactly the other one.
+ */
+public final class HalfSeparation {
+
+    private static final int TARGETS_PER_HALF = 8;
+    private static final List<Double> WEIGHTS = List.of(0.0, 0.5, 1.0);
+
+    private HalfSeparation() {}
+
+    /** Attacks the denoisers of two disjoint groups of patients. Each group supplies R and the unseen patients for the other. */
+    public static List<DenoiserReconstruction> of(List<DenoiserPlan> plans, List<TrainedDenoiser> trained) {
+        try (SliceDenoiser first = plans.get(0).open(trained.get(0));
+                SliceDenoiser second = plans.get(1).open(trained.get(1))) {
+            var one = new Group(plans.get(0).run(), plans.get(0).split(), first);
+            var other = new Group(plans.get(1).run(), plans.get(1).split(), second);
+            return WEIGHTS.stream()
+                    .map(weight -> attack(List.of(one, other), weight))
+                    .toList();
+        }
+    }
+
+    private static DenoiserReconstruction attack(List<Group> groups, double weight) {
+        List<ReconstructionAttack.Reconstruction> members = new ArrayList<>();
+        List<ReconstructionAttack.Reconstruction> unseen = new ArrayList<>();
+        for (int own = 0; own < groups.size(); own++) {
+            Group attacked = groups.get(own);
+            Group other = groups.get(1 - own);
+            for (int half = 0; half < PatientSplit.HALVES; half++) {
+                SliceDenoiser reference = other.denoiser().half(1 - half);
+                members.addAll(attacked.reconstruct(attacked.targets(half), reference, weight));
+                unseen.addAll(attacked.reconstruct(other.targets(half), reference, weight));
+            }
+        }
+        return DenoiserReconstruction.of("denoiser, separating its halves with weight " + weight, members, unseen);
+    }
+
+    private record Group(RunSettings run, PatientSplit split, SliceDenoiser denoiser) {
+
+        List<DraftSlice> targets(int half) {
+            return ReconstructionAttack.targets(run, denoiser.slices().real(split.masksOf(half)), TARGETS_PER_HALF);
+        }
+
+        List<ReconstructionAttack.Reconstruction> reconstruct(
+                List<DraftSlice> targets, SliceDenoiser reference, double weight) {
+            var site = new QueriedDenoiser(run, denoiser);
+            var own = new QueriedDenoiser(run, reference);
+            FloatTensor silence = FloatTensor.zeros(DraftSlice.images(targets).shape());
+            FloatTensor images = DenoiserAttacks.generate(
+                    (noisy, level) -> site.ask(targets, noisy, level)
+                            .times(1 + weight)
+                            .plus(-weight, own.ask(targets, noisy, level))
+                            .clipped(),
+                    () -> silence);
+            return ReconstructionAttack.Reconstruction.of(targets, images);
+        }
+    }
+}
