@@ -491,7 +491,7 @@ class DraftSimulation {
         runTo(11);
         restart();
 
-        assertThat(generator.state().denoisers()).isOne();
+        assertThat(generator.state().denoisers(run.weighting())).isOne();
         assertThat(generator.style(bright.id).draft())
                 .isEqualTo(generator.style(dark.id).draft());
         assertThat(generator.snapshot(0).tensor("draft.denoised.bright"))

@@ -295,6 +295,11 @@ public record RunSettings(
         return image.plane() != Plane.NONE && image.sliceSpacing() > 0;
     }
 
+    /** Whether slices get a context. With several views only one has a place, so a denoiser could neither learn it nor be checked with it. */
+    public boolean hasSliceContext() {
+        return asksForVolumes() && image.views() == 1;
+    }
+
     /** The distance between the slices of a synthetic volume, in pixels. */
     public double sliceDistance() {
         return asksForVolumes() ? image.sliceSpacing() / image.spacing() : 1;

@@ -1,5 +1,6 @@
 package org.asyndgan.protocol;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
@@ -58,13 +59,18 @@ public record SampleOrigin(
                 + (denoisers == 1 ? "denoiser of 1 site" : "denoisers of " + denoisers + " sites") + ".";
     }
 
-    /** Warns if some sites have no style of their own. Why they have no denoiser is known only to them. */
-    public Optional<String> missingStyles() {
-        return denoisers == 0 || denoisers == sites()
-                ? Optional.empty()
-                : Optional.of("Warning: the data set has the styles of only " + denoisers + " of the " + sites()
-                        + " sites. The others gave no denoiser, for example because its images did not show their masks."
-                        + " Their masks got another site's style, so the data set may suit them less.");
+    /** Warns if no style was checked, and if some sites have none of their own. Only they know why. */
+    public List<String> styleWarnings(RunSettings run) {
+        List<String> warnings = new ArrayList<>();
+        if (denoisers == 0 || run.draft().unchecked()) {
+            warnings.add("Warning: no site has checked that the images of this run show their masks.");
+        }
+        if (denoisers > 0 && denoisers < sites()) {
+            warnings.add("Warning: the data set has the styles of only " + denoisers + " of the " + sites()
+                    + " sites. The others gave no denoiser, for example because its images did not show their masks."
+                    + " Their masks got another site's style, so the data set may suit them less.");
+        }
+        return warnings;
     }
 
     /** Returns the {@link #copyCheck} if it has raised an alarm, and otherwise nothing. */

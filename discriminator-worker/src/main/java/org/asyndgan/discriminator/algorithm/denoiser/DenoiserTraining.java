@@ -155,7 +155,9 @@ public final class DenoiserTraining implements AutoCloseable {
             verdict = Optional.of(DenoiserVerdict.FAILED);
         } else {
             verdict = Optional.of(
-                    style.stream().allMatch(StyleCheck::passes) ? DenoiserVerdict.PASSED : DenoiserVerdict.POOR_STYLE);
+                    style.stream().allMatch(own -> own.passes(trained.keptStep()))
+                            ? DenoiserVerdict.PASSED
+                            : DenoiserVerdict.POOR_STYLE);
         }
     }
 

@@ -4,7 +4,7 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 public enum DenoiserVerdict {
     PASSED("it has passed the site's memorisation check"),
     FAILED("it has failed the site's memorisation check"),
-    POOR_STYLE("its images do not show their masks. The data set gets no case in the site's style"),
+    POOR_STYLE("its images were not found to show their masks. The data set gets no case in the site's style"),
     DIVERGED("its training has diverged"),
     NOT_SAVED("its weights cannot be saved"),
     NOT_RESTORED("the site has already answered in this run, without it or from weights that are lost"),

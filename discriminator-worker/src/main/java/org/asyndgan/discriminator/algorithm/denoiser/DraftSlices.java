@@ -31,7 +31,7 @@ public final class DraftSlices {
         this.rare = rare;
         this.side = run.draftSize();
         Map<Long, List<String>> idsByVolume = masks.ids().stream()
-                .filter(id -> masks.positionOf(id).isPresent())
+                .filter(id -> run.hasSliceContext() && masks.positionOf(id).isPresent())
                 .sorted(Comparator.comparingInt(id -> positionOf(id).index()))
                 .collect(Collectors.groupingBy(id -> positionOf(id).volume()));
         idsByVolume.forEach((volume, ids) -> volumes.put(
@@ -72,6 +72,7 @@ public final class DraftSlices {
 
     private DraftSlice slice(MaskUse use, TrainingSample sample) {
         FloatTensor context = masks.positionOf(use.mask())
+                .filter(position -> volumes.containsKey(position.volume()))
                 .map(position -> volumes.get(position.volume()).at(position.index(), side))
                 .map(new Dihedral(use.flip())::of)
                 .orElseGet(() -> SliceContext.none(side));

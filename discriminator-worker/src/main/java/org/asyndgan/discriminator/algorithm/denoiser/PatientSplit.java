@@ -110,7 +110,7 @@ public record PatientSplit(List<List<List<String>>> halves, RareClasses rare) {
     /**
      * Sorts by keyed hashes of the ids. Without ids it only rotates, because neighbouring files are often of one patient.
      *
-     * @param secret must not depend on the run, or the centre could compare different halves
+     * @param secret does not depend on the run, so that runs with the same image settings have the same halves
      */
     private static List<Patient> inSecretOrder(List<Patient> patients, List<String> ids, KeyedRandom secret) {
         List<Patient> ordered = new ArrayList<>(patients);

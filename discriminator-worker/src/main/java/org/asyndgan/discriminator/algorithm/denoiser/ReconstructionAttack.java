@@ -44,7 +44,7 @@ public final class ReconstructionAttack {
         this.copies = copies;
         for (int half = 0; half < PatientSplit.HALVES; half++) {
             List<List<DraftSlice>> patients =
-                    targets(run, denoiser.slices(), split.halves().get(half));
+                    targets(run, denoiser.slices(), split.halves().get(half), SLICES);
             List<Reconstruction> byOwn = reconstruct(denoiser.half(half), LazyList.concat(patients));
             List<Reconstruction> byOther = reconstruct(denoiser.half(1 - half), LazyList.concat(patients));
             seen.addAll(byOwn);
@@ -85,10 +85,10 @@ public final class ReconstructionAttack {
                 : EvenlySpaced.of(labelled, max).stream().map(slices::get).toList();
     }
 
-    /** Chooses equally many slices of each patient, given their mask ids. Rare classes are unknown in them. */
-    static List<List<DraftSlice>> targets(RunSettings run, DraftSlices slices, List<List<String>> patients) {
+    /** Chooses about {@code count} slices, equally many of each patient, given their mask ids. Rare classes are unknown in them. */
+    static List<List<DraftSlice>> targets(RunSettings run, DraftSlices slices, List<List<String>> patients, int count) {
         return EvenlySpaced.of(patients, MAX_PATIENTS).stream()
-                .map(ids -> targets(run, slices.real(ids), Math.max(1, SLICES / patients.size())).stream()
+                .map(ids -> targets(run, slices.real(ids), (count - 1) / patients.size() + 1).stream()
                         .map(slice -> slice.with(slices.rare().hiddenInMask(slice.sample())))
                         .toList())
                 .toList();

@@ -15,13 +15,13 @@ import org.asyndgan.imaging.image.Resize;
  * Groups pictures that may show one person although they are no near duplicates, such as distant frames of a video.
  *
  * <p>It is single-linkage clustering of thumbnails, from which the mean of all pictures is subtracted. A wrong link costs
- * little, so the threshold is low; but no group grows beyond a quarter of the pictures.
+ * little, so the threshold is low; but a group grows only to a quarter of the pictures, or by strong links to half.
  */
 final class SimilarPictures {
 
     private static final Resize THUMBNAIL = new Resize(8, 8);
     private static final double MIN_COSINE = 0.5;
-    private static final int MIN_GROUPS = 4;
+    private static final double STRONG_COSINE = 0.75;
 
     private SimilarPictures() {}
 
@@ -33,7 +33,8 @@ final class SimilarPictures {
                 directions(items.stream().map(picture).map(THUMBNAIL::of).toList()))) {
             int from = root(parents, link.from());
             int to = root(parents, link.to());
-            if (link.cosine() >= MIN_COSINE && MIN_GROUPS * (sizes[from] + sizes[to]) <= items.size()) {
+            int maxSize = items.size() / (link.cosine() >= STRONG_COSINE ? 2 : 4);
+            if (link.cosine() >= MIN_COSINE && sizes[from] + sizes[to] <= maxSize) {
                 parents[to] = from;
                 sizes[from] += sizes[to];
             }

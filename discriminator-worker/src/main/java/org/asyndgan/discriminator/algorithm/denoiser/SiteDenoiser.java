@@ -18,7 +18,7 @@ import org.asyndgan.protocol.SyntheticBatch;
 /**
  * Answers draft batches from a site's frozen denoiser, or refuses them if the site has none.
  *
- * <p>For a noisy image x, the answer is the denoised image D(x), clipped to [−1, 1]. D(x) − x is the gradient of the
+ * <p>For a noisy image x, the answer is the mean D(x) of what both halves denoise it to, clipped to [−1, 1]. D(x) − x is the gradient of the
  * site's log density, scaled by the noise's covariance (Tweedie's formula). The answer is NaN in channels that the site
  * lacks, in pixels that it has not labelled, and in its {@link RareClasses}.
  *

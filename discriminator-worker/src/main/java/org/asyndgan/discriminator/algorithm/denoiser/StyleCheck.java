@@ -22,7 +22,7 @@ import org.asyndgan.protocol.RunSettings;
  *
  * <p>A small U-Net learns from the real images of the first half of the patients. It then segments slices of the second half,
  * and images that are generated for the same masks. The real slices are the reference, so a hard task does not fail the
- * check. If the U-Net finds nothing in them either, the check cannot fail.
+ * check. If the U-Net finds little in them either, only the length of the training decides.
  *
  * @param real the mean Dice on the real slices, in [0, 1]
  * @param generated the mean Dice on the generated ones
@@ -33,6 +33,13 @@ public record StyleCheck(double real, double generated, Mean margin) {
     /** docs/experiments.md has the ratios of sound and of barely trained denoisers. */
     public static final double MIN_RATIO = 0.7;
 
+    /** Below this Dice on real slices, the U-Net cannot tell good images from bad ones. */
+    private static final double MIN_REAL_DICE = 0.2;
+
+    /** A denoiser that cannot be measured must have had this many steps. */
+    private static final long MIN_UNMEASURED_STEPS = 150;
+
+    private static final int SLICES = 40;
     private static final int STEPS = 120;
     private static final int WIDTH = 12;
     private static final int DEPTH = 2;
@@ -41,12 +48,16 @@ public record StyleCheck(double real, double generated, Mean margin) {
     static StyleCheck of(DenoiserPlan plan, PatientSplit split, DenoiserData data, SliceDenoiser denoiser) {
         RunSettings run = plan.run();
         var random = new SplittableRandom(plan.seed("style", 0));
-        List<DraftSlice> targets = ReconstructionAttack.targets(
-                        run, data.slices(), split.halves().get(1))
-                .stream()
-                .flatMap(List::stream)
-                .filter(slice -> DenoiserData.hasLabel(run, slice.sample().labels()))
-                .toList();
+        List<DraftSlice> targets =
+                ReconstructionAttack.targets(run, data.slices(), split.halves().get(1), SLICES).stream()
+                        .flatMap(List::stream)
+                        .filter(slice ->
+                                DenoiserData.hasLabel(run, slice.sample().labels()))
+                        // Without annotated surroundings, the outline of the known pixels would give the mask away.
+                        .filter(slice -> knownClasses(slice.sample())
+                                .anyMatch(k -> k != DiceCeLoss.IGNORED
+                                        && k < run.classLayout().firstLabelled()))
+                        .toList();
         List<FloatTensor> images =
                 denoiser.generate(targets, NoiseSchedule.DEFAULT, shape -> Diffusion.noise(random, shape));
         var architecture = new UNet(run.channels(), run.classes(), WIDTH, DEPTH, /* outerLevels= */ 1);
@@ -114,12 +125,16 @@ public record StyleCheck(double real, double generated, Mean margin) {
     }
 
     /** Whether the ratio of the Dice scores reaches its limit, within the standard error. */
-    public boolean passes() {
-        return margin.value() + margin.standardError() >= 0;
+    public boolean passes(long keptStep) {
+        return real < MIN_REAL_DICE ? keptStep >= MIN_UNMEASURED_STEPS : margin.value() + margin.standardError() >= 0;
     }
 
     /** A sentence for the site's own staff. The numbers must not leave the site. */
     public String description() {
+        if (real < MIN_REAL_DICE) {
+            return "Its images could not be measured, because a small U-Net cannot segment the real ones either. It is then used only after "
+                    + MIN_UNMEASURED_STEPS + " steps or more; look at the images yourself.";
+        }
         return String.format(
                 Locale.ROOT,
                 "A small U-Net has a Dice of %.2f on real slices, and of %.2f on generated ones (at least %.2f needed).",

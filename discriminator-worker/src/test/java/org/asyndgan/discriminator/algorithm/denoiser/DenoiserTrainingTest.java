@@ -31,8 +31,11 @@ import org.asyndgan.nn.diffusion.ClassMeans;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DenoiserTrainingTest {
 
@@ -41,6 +44,7 @@ class DenoiserTrainingTest {
     private final MemorySnapshots snapshots = new MemorySnapshots();
 
     @Test
+    @Tag("long")
     void failsItsOwnCheckWithTheGuardOff() {
         DenoiserPlan unguarded = plan(LONG_RUN, patients(10)).with(new DenoiserGuard(5, false));
 
@@ -56,6 +60,7 @@ class DenoiserTrainingTest {
     }
 
     @Test
+    @Tag("long")
     void stopsEarlyAndDoesNotReconstructItsPatientsWithTheGuardOn() {
         RunSettings hostile = LONG_RUN.with(Map.of("draft.siteSteps", 5000, "image.symmetry", "NONE"));
 
@@ -176,21 +181,22 @@ class DenoiserTrainingTest {
         }
     }
 
-    @Test
-    void keepsFramesThatShareNoDetailInOneHalf() {
-        // Frame i shows person i % 6, under speckle that is stronger than the texture.
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6})
+    void keepsFramesThatShareNoDetailInOneHalf(int people) {
+        // Frame i shows person i % people, under speckle that is stronger than the texture.
         var random = new SplittableRandom(1);
         List<TrainingSample> frames = IntStream.range(0, 30)
-                .mapToObj(i -> SmallSite.patient(i % 6))
+                .mapToObj(i -> SmallSite.patient(i % people))
                 .map(one -> one.withImage(FloatTensor.generate(
                         p -> 0.5 * one.image().at(p) + random.nextDouble(-0.3, 0.3), 1, SIDE, SIDE)))
                 .toList();
         DenoiserPlan plan = plan(RUN, frames);
 
         assertThat(plan.split().halves().get(0).stream()
-                        .map(ids -> plan.masks().idsOfCases().indexOf(ids) % 6)
+                        .map(ids -> plan.masks().idsOfCases().indexOf(ids) % people)
                         .distinct())
-                .hasSize(3);
+                .hasSize((people + 1) / 2);
     }
 
     @Test
@@ -246,6 +252,15 @@ class DenoiserTrainingTest {
                 .toList();
         DenoiserPlan plan = plan(run, samples);
         return new DenoiserData(run, plan.masks(), plan.split()).means();
+    }
+
+    @Test
+    void aStyleThatCannotBeMeasuredPassesOnlyAfterEnoughSteps() {
+        var unmeasured = new StyleCheck(0, 0, Mean.of());
+
+        assertThat(unmeasured.passes(100)).isFalse();
+        assertThat(unmeasured.passes(150)).isTrue();
+        assertThat(unmeasured.description()).contains("could not be measured");
     }
 
     @Test

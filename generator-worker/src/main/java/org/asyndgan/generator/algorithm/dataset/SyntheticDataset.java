@@ -138,7 +138,7 @@ public final class SyntheticDataset {
                 withdrawals(),
                 generator.state().revision(),
                 plan.comparison(),
-                generator.state().denoisers());
+                generator.state().denoisers(run.weighting()));
     }
 
     private List<Withdrawal> withdrawals() {

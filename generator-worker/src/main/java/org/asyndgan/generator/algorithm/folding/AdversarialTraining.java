@@ -121,13 +121,18 @@ final class AdversarialTraining {
             forward(batches, generatedAt);
         }
         NamedTensors penalty = NamedTensors.concatRows(pass.stream()
-                .map(fold -> generated.get(fold.batch()).penalty().times(fold.weight()))
+                .map(fold -> generated.get(fold.batch()).penalty().times(penaltyWeight(fold)))
                 .toList());
         FloatTensor gradient =
                 FloatTensor.concatRows(pass.stream().map(step::weighted).toList());
         network.accumulateGradients(penalty.with(IMAGE, gradient));
         passes.endLast();
         batches.forEach(batch -> distance += (generated.get(batch).distance() - distance) / DISTANCE_BATCHES);
+    }
+
+    /** A site whose gradients are scaled up must not scale up the centre's own loss with them. */
+    private double penaltyWeight(Fold fold) {
+        return run.mode() == FoldMode.ASYNC ? Math.min(1, fold.weight()) : fold.weight();
     }
 
     /** Throws ADG-303 if a distance from the drafts exceeds the limit. A step that fails is neither journalled nor saved. */

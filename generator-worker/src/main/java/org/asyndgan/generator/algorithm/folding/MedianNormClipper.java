@@ -21,7 +21,7 @@ record MedianNormClipper(double median, int sites) {
     private static final int MIN_SITES = 3;
     private static final double MAX_CAP = 2;
 
-    /** The centre's own penalty is scaled with a gradient, so tiny gradients must not get huge factors. */
+    /** A site's tiny gradients may be mere noise, which must not be raised to the others' scale. */
     private static final double MAX_FACTOR = 4;
 
     static MedianNormClipper of(RunState state) {

@@ -86,10 +86,10 @@ public record RunState(
         return members.isEmpty() ? RunStage.JOINING : RunStage.after(version.step(), draftSteps);
     }
 
-    /** The number of sites whose denoisers' answers have trained the draft network. */
-    public int denoisers() {
-        return (int) members.values().stream()
-                .filter(member -> member.draft().gradients() > 0)
+    /** The number of sites whose own style the draft network has learnt, even if they have withdrawn since. */
+    public int denoisers(SiteWeighting weighting) {
+        return (int) members.keySet().stream()
+                .filter(site -> hasTaught(site, Member::draft, weighting))
                 .count();
     }
 

@@ -74,7 +74,7 @@ public final class MaskLibrary {
 
     /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
     public static long maxIndexBytes(RunSettings run, int sites) {
-        return (3L * Integer.BYTES + 4L * Long.BYTES + (run.asksForVolumes() ? MAX_CONTEXT_BYTES : 0))
+        return (3L * Integer.BYTES + 4L * Long.BYTES + (run.hasSliceContext() ? MAX_CONTEXT_BYTES : 0))
                 * SharedMask.maxPerSite(run)
                 * sites;
     }
@@ -299,7 +299,7 @@ public final class MaskLibrary {
         return new DraftMask(grid.of(packed(slot).unpack()), context);
     }
 
-    /** Whether a member has shared the order of any volume's slices. */
+    /** Whether any of a member's slices has a context. */
     public boolean hasContext(SiteId site) {
         return !contexts(site).isEmpty();
     }
@@ -307,7 +307,7 @@ public final class MaskLibrary {
     private Map<Long, SliceContext> contexts(SiteId site) {
         if (of(site).contextsOrNull == null) {
             of(site).contextsOrNull = slotsByVolume(site).entrySet().stream()
-                    .filter(volume -> volume.getValue().size() > 1)
+                    .filter(volume -> run.hasSliceContext() && volume.getValue().size() > 1)
                     .collect(Collectors.toMap(Map.Entry::getKey, volume -> contextOf(volume.getValue())));
         }
         return of(site).contextsOrNull;

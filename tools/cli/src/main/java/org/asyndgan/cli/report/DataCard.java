@@ -69,8 +69,6 @@ record DataCard(
     private static final String COMBINED =
             "\n\nWarning: too few patients were fully annotated, so the masks combine the"
                     + " structures of different patients, or show them only in part.";
-    private static final String UNCHECKED =
-            "\n\nWarning: no site has checked that the images of this run show their masks.";
     private static final String PROHIBITED =
             """
             - Diagnosis, treatment, or any decision about a person.
@@ -107,8 +105,9 @@ record DataCard(
                 + " against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
                 + origin.initialWeights().map(DataCard::initialWeights).orElse("")
-                + origin.missingStyles().map(warning -> "\n\n" + warning).orElse("")
-                + (run.draftSteps() == 0 || run.draft().unchecked() ? UNCHECKED : "");
+                + origin.styleWarnings(run).stream()
+                        .map(warning -> "\n\n" + warning)
+                        .collect(Collectors.joining());
     }
 
     private static String count(long number, String noun) {

@@ -130,7 +130,7 @@ final class RunRecorder {
                 curves(SiteStep::discriminatorLoss));
         RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
-                .withAlarms(samples.first().origin().missingStyles().stream().toList())
+                .withAlarms(samples.first().origin().styleWarnings(run))
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(copyAlarms);
         report.writeTo(folder, real.picturesBySite(synthetic, run), previewPictures());

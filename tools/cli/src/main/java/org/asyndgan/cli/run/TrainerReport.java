@@ -21,6 +21,7 @@ public final class TrainerReport {
         RunFolder folder = new RunFolder(result.state());
         RunReport report = RunReport.of(
                         result.run(), Map.of("data", result.testFolders()), result.start(), List.of(result.score()))
+                .withAlarms(result.origin().styleWarnings(result.run()))
                 .withAlarms(result.origin().alarms());
         report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()), "");
         LOG.info("{}", report.verdict());

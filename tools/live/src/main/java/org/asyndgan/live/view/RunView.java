@@ -135,7 +135,7 @@ public final class RunView {
         seen(at);
         version = record.made();
         stage = RunStage.after(version.step(), run.draftSteps());
-        record.members().forEach(change -> site(change.site()).changed(change, stage, at));
+        record.members().forEach(change -> site(change.site()).changed(change, stage, run.draftSteps() > 0, at));
         record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
         record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
         record.batches().forEach(batch -> site(batch.site()).generated(batch, at));

@@ -36,9 +36,9 @@ final class SiteStatistics {
     /** A site without a denoiser gets no batch until the draft is finished. */
     private boolean waitsForRefiner;
 
-    void changed(FoldRecord.MemberChange change, RunStage stage, Instant at) {
+    void changed(FoldRecord.MemberChange change, RunStage stage, boolean hasDraft, Instant at) {
         waitsForRefiner = !stage.needsSite(change.hasDenoiser());
-        lacksStyle = !change.hasDenoiser() && (lacksStyle || waitsForRefiner);
+        lacksStyle = hasDraft && !change.hasDenoiser();
         status = change.status();
         images = Optional.of(change.images());
         if (status == FoldRecord.Status.JOINED) {
