@@ -9,8 +9,7 @@
   <description>The asyndgan command: runs the whole pipeline on one machine, or a single worker</description>
 
   <properties>
-    <!-- Few other modules can be built at the same time, so the tests run in two JVMs. -->
-    <forkCount>2</forkCount>
+    <forkCount>${tools.forks}</forkCount>
     <dist.name>asyndgan-${project.version}</dist.name>
     <dist.folder>${project.build.directory}/dist/${dist.name}</dist.folder>
   </properties>

@@ -248,8 +248,8 @@ final class DryRun {
                         + counted(manifest.masks(), "mask")
                         + " of "
                         + counted(manifest.images(), "image")
-                        + (images.patients().isEmpty()
-                                ? "; manifest.csv does not name a patient for each. The policy counts "
+                        + (images.arePatientsAssumed()
+                                ? "; manifest.csv does not name a patient for each. The policy ASSUMES "
                                         + counted(images.patientCount(), "patient")
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes()
@@ -290,8 +290,8 @@ final class DryRun {
                 .map(DenoiserVerdict::description)
                 .orElse("It would first train a DENOISER for at most " + counted(run.denoiserSteps(), "step")
                         + " on its whole images at " + run.draftSize() + " x " + run.draftSize()
-                        + " pixels, with one network for each half of its patients. If the denoiser passes the site's memorisation"
-                        + " check, the site would answer at most " + SiteDenoiser.maxAnswers(run)
+                        + " pixels, with one network for each half of its patients. If the denoiser passes the site's own"
+                        + " checks, the site would answer at most " + SiteDenoiser.maxAnswers(run)
                         + " draft batches with denoised images. From these the centre can generate images like the"
                         + " site's for any of its masks, and may tell which patients were trained on."
                         + " --withhold-denoiser leaves this stage out.");

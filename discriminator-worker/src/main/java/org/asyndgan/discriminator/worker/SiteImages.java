@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
  * @param smallest the training case with the lowest resolution
  */
-record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest) {
+record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest, boolean arePatientsAssumed) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
@@ -107,7 +107,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.accepted());
-        return new SiteImages(run, dataset, progress.heapBytes(), progress.smallest());
+        return new SiteImages(run, dataset, progress.heapBytes(), progress.smallest(), folder.arePatientsAssumed());
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */
@@ -169,11 +169,6 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     DenoiserPlan denoiserPlan(SiteProperties properties, SharedMasks masks, byte[] secret) {
         DenoiserPlan plan = LocalSite.denoiserPlan(run, masks, secret);
         return properties.withholdDenoiser() ? plan.excluded(DenoiserVerdict.DECLINED) : plan;
-    }
-
-    /** The patient id of each training image; empty if any is missing. */
-    List<String> patients() {
-        return dataset.patients();
     }
 
     /** Returns the number of patients, as {@link SiteDataset#imagesByPatient} counts them. */

@@ -99,7 +99,8 @@ public final class SitePurge {
                     folder.resolve("site-" + site),
                     "run.json",
                     "the denoiser and the discriminator of run " + folder.getFileName());
-            removeIfMarked(folder.resolve("results"), MARKER, "an evaluation's real images and scores per patient");
+            removeIfMarked(
+                    folder.resolve("results"), MARKER, "an evaluation's U-Nets, real images and scores per patient");
             if (DryRun.mayHaveWritten(folder)) {
                 removeIfMarked(folder, MARKER, "a dry run's masks and real images");
             }

@@ -92,6 +92,7 @@ function show() {
 
 function showState() {
   const badge = find('badge');
+  find('next').hidden = site?.state !== 'finished';
   const tone = { 'training its denoiser': 'good', 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
   const text = isLost ? (hasLeft ? 'shut down; the worker has exited' : 'no response from the worker') : site.state;
   if (badge.textContent !== text) badge.textContent = text;

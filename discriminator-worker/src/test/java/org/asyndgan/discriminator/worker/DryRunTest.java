@@ -48,7 +48,7 @@ class DryRunTest {
                 "file,split,patient\n0.png,train,a\n1.png,train,a\n2.png,train,a\n3.png,train,a\n4.png,train,\n");
 
         assertThat(run(Map.of("asyndgan.site.data", data, "asyndgan.site.accept", "all")))
-                .contains("too few patients to hold some out", "The policy counts 2 patients");
+                .contains("too few patients to divide them", "The policy ASSUMES 2 patients");
     }
 
     @Test
@@ -59,7 +59,7 @@ class DryRunTest {
                         "train a DENOISER for at most 3 steps",
                         "at most 3396 draft batches",
                         "--withhold-denoiser")
-                .contains("The site uses its denoiser", "held-out ones", "REAL IMAGES");
+                .contains("The site uses its denoiser", "the other half", "REAL IMAGES");
         assertThat(files("leaves/never-sent")).hasSize(4);
         assertThat(Files.getPosixFilePermissions(folder.resolve("leaves")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));

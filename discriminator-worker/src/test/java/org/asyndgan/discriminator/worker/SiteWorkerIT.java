@@ -90,6 +90,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A site's worker on a real broker; the test is the generator. */
 @Timeout(600)
+@Tag("long")
 class SiteWorkerIT {
 
     private static final SiteId MERCY = new SiteId("mercy");
@@ -134,7 +135,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void servesTheLatestRunThatFitsAndComesBackToAnOlderOne() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         Started site = start(Map.of());
@@ -191,7 +191,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void resumesItsDenoiserAfterAStopAndAKillAndEndsWithTheSameWeights() throws IOException {
         Path data = folder.resolve("data");
         Files.writeString(
@@ -247,7 +246,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void trainsItsDenoiserFromTheStartIfOtherFilesAreApprovedBeforeItJoins() throws IOException {
         List<String> rows = new ArrayList<>(List.of("file,split"));
         files(folder.resolve("data/images")).forEach(file -> rows.add(file.getFileName() + ",train"));
@@ -282,7 +280,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void resumesWithAnotherThreadCount() {
         RunSettings run = open(RUN);
         try {
@@ -303,7 +300,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void ignoresFilesThatWereAddedAfterTheApprovalAlsoAfterARestart() throws IOException {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
@@ -336,7 +332,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void aMissingOrChangedFilePausesTheSiteUntilItIsRestoredOrAPersonDeclines() throws IOException {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
@@ -388,7 +383,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void neitherAStricterPolicyNorALostStateFolderWithdrawsTheSite() throws IOException {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
@@ -467,7 +461,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void givesUpARunWhoseNameAnEarlierRunHadAndServesTheOthers() {
         RunSettings first = open(RUN.with("name", "first"));
         RunSettings reused = open(RUN.with("name", "reused"));
@@ -481,7 +474,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void aSiteThatStartsPausedAnswersNothingAndSharesNothingWithANewRun() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         answer(start(Map.of()), first, 0, 1).stop();
@@ -659,7 +651,6 @@ class SiteWorkerIT {
 
     /** Follows "If a patient withdraws" in docs/hospital.md. */
     @Test
-    @Tag("long")
     void theWithdrawalProcedureLeavesTheRunAndJoinsTheNextWithoutThePatient() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         Started site = answer(start(Map.of()), first, 0, 1);

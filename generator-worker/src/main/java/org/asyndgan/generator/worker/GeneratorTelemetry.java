@@ -230,7 +230,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("site", site)
                 .with("state", participation.state().label())
                 .with("reason", participation.reason())
-                .with("training", isTraining ? 1 : 0)
+                .metered("training", isTraining ? 1 : 0)
                 .local(
                         "problem",
                         participation.is(ParticipationState.JOINED) || isTraining

@@ -28,8 +28,8 @@ class GeneratorMemoryTest {
         long index = 200_000 * 44;
         long image = 64 * 64 * Float.BYTES;
 
-        // A site adds 96 samples of three images and a mask.
-        assertThat(heap(SYNC, 2) - heap(SYNC, 1)).isEqualTo(index + 96 * (3 * image + 64 * 64));
+        // A site adds 96 samples of three images, three maps of context and a mask.
+        assertThat(heap(SYNC, 2) - heap(SYNC, 1)).isEqualTo(index + 96 * (6 * image + 64 * 64));
     }
 
     @Test
@@ -40,13 +40,13 @@ class GeneratorMemoryTest {
         }
     }
 
-    /** The figures of docs/deploy.md. The heap is 40 % of the container: 1,229 MiB. */
+    /** The figures of docs/deploy.md. The heap is 40 % of the container: 1,638 MiB. */
     @Test
-    void fiftySitesAt256PixelsFitAContainerOf3GiB() {
+    void fiftySitesAt256PixelsFitAContainerOf4GiB() {
         MemoryEstimate estimate = GeneratorMemory.ofTraining(ASYNC, 50);
         System.out.println("50 sites, 256 x 256: " + estimate);
 
-        assertThat(estimate.heapBytes()).isLessThan(1100L << 20);
+        assertThat(estimate.heapBytes()).isLessThan(1400L << 20);
         assertThat(estimate.nativeBytes()).isLessThan(1L << 30);
     }
 

@@ -59,6 +59,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 
 /** The life cycle of generator and sites on a real broker. Each test has a federation of its own; workers are threads. */
+@Tag("long")
 class GeneratorWorkerIT {
 
     private static final PrintStream STDERR = System.err;
@@ -170,7 +171,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void aSiteWhoseTopicsAreDeletedByHandIsLeftOutOnlyOnRequestAndThenForGood() {
         ScriptedSite gone = new ScriptedSite("gone");
         gone.holdAt = 2;
@@ -202,7 +202,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void erasingASiteFromAFinishedRunReplacesADataSetWithItsRealMasks() {
         site(mercy, Map.of(), Map.of());
         site(new ScriptedSite("gone"), Map.of(), Map.of());
@@ -262,7 +261,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void snapshotsOfAnotherVersionDoNotKeepASiteInTheOtherRuns() throws IOException {
         for (String name : List.of("one", "two")) {
             Running site = site(new ScriptedSite("mercy"), Map.of(), Map.of("name", name));
@@ -299,7 +297,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void aRunWaitsForMostOfItsDataUntilAGeneratorWithMoreThreadsOverrulesThat() {
         for (String name : List.of("north", "south")) {
             ScriptedSite silent = new ScriptedSite(name);
@@ -339,7 +336,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void aSiteTakesPartInTheLatestRunThatFitsAndComesBackToAnOlderOne() {
         Running site = site(mercy, Map.of(), Map.of("image.size", 16));
         until(() -> site.waitingFor().equals("the generator to open a run with site mercy"), site);
@@ -377,7 +373,6 @@ class GeneratorWorkerIT {
 
     @ParameterizedTest
     @CsvSource({"sync, --mode async", "async, --max-staleness"})
-    @Tag("long")
     void healthNamesASlowSiteAndStaysUp(String mode, String advice) {
         ScriptedSite slow = new ScriptedSite("slow");
         slow.delayPolls = 30;
@@ -398,7 +393,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void anErasureRestartsPublishingAndAStopInterruptsItAndLeavesTheRunOpen() {
         site(new ScriptedSite("gone"), Map.of(), Map.of());
         Running site = site(mercy, Map.of(), Map.of());
@@ -443,7 +437,6 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    @Tag("long")
     void workersWaitForAnUnavailableRegistryAtStartup() {
         stack.registry().stop();
         site(mercy, Map.of(), Map.of());

@@ -589,7 +589,7 @@ public record RunSettings(
         public DiscriminatorSettings {
             requireRange("discriminator.width", width, 1, 256);
             requireRange("discriminator.layers", layers, 1, 8);
-            requireRange("discriminator.totalWeight", totalWeight, 0, Integer.MAX_VALUE);
+            requireRange("discriminator.totalWeight", totalWeight, 0, 1_000_000_000);
             requireRate("discriminator.learningRate", learningRate);
         }
     }

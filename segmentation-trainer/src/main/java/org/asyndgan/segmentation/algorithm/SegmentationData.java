@@ -39,7 +39,7 @@ public record SegmentationData(
     /**
      * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn} into the heap.
      *
-     * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if no test case has any foreground
+     * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if there are test cases, but none has any foreground
      */
     public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
         return collect(run, sites, toTrainOn, site -> SiteDataset.load(site, run.classTable(), settings(run)));
@@ -87,7 +87,8 @@ public record SegmentationData(
         }
         validation.values().removeIf(List::isEmpty);
         examples.values().removeIf(List::isEmpty);
-        if (LazyList.concat(examples.values()).stream().noneMatch(TrainingSample::hasForeground)) {
+        if (!examples.isEmpty()
+                && LazyList.concat(examples.values()).stream().noneMatch(TrainingSample::hasForeground)) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "The labels of the test images of " + String.join(", ", examples.keySet())

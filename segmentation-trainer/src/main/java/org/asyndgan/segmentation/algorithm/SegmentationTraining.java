@@ -1,7 +1,9 @@
 package org.asyndgan.segmentation.algorithm;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -21,8 +23,10 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.checkpoint.StateJson;
 import org.asyndgan.segmentation.algorithm.TrainingSequence.DevicePatch;
 import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
 
@@ -44,7 +48,7 @@ public final class SegmentationTraining implements AutoCloseable {
     private final Network network;
     private final Optimizer optimizer;
     private final List<TrainingSample> validation;
-    private int sampleCount;
+    private List<TrainingSample> trainedOn = List.of();
     private List<Source> sources = List.of();
     private long step;
     private OptionalDouble validationDice = OptionalDouble.empty();
@@ -90,11 +94,11 @@ public final class SegmentationTraining implements AutoCloseable {
      */
     public void learnFrom(List<TrainingSample> samples) {
         sources = List.of(source(samples));
-        sampleCount = samples.size();
+        trainedOn = samples;
     }
 
     /**
-     * Replaces {@link #learnFrom} for a pre-trained U-Net. It takes the full schedule and sees the same patches of
+     * Replaces {@link #learnFrom} for a pre-trained U-Net. It sees the same patches of
      * {@code samples} as a U-Net without pre-training. If those lack a class that it was pre-trained on, each step
      * also takes a batch of the pre-training samples, because the U-Net would otherwise forget the class.
      *
@@ -107,7 +111,7 @@ public final class SegmentationTraining implements AutoCloseable {
         Source own = source(samples);
         Source rehearsed = source(pretraining);
         sources = own.classes().containsAll(rehearsed.classes()) ? List.of(own) : List.of(own, rehearsed);
-        sampleCount = pretraining.size() + samples.size();
+        trainedOn = LazyList.concat(List.of(pretraining, samples));
     }
 
     private Source source(List<TrainingSample> samples) {
@@ -235,6 +239,14 @@ public final class SegmentationTraining implements AutoCloseable {
         return bestStep;
     }
 
+    /** Returns the current weights with all that a prediction needs, and with more metadata. */
+    public NetworkFile file(Map<String, String> more) {
+        Map<String, String> metadata = new TreeMap<>(more);
+        metadata.put("step", Long.toString(bestStep));
+        metadata.put(BrightnessRange.METADATA, StateJson.write(BrightnessRange.of(trainedOn)));
+        return NetworkFile.of("segmentation", run, network.parameters(), metadata);
+    }
+
     public Parameters parameters() {
         return network.parameters();
     }
@@ -277,8 +289,8 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** Scores the network on all test cases and on those of each site. */
-    public UNetScore score(TrainingSet trainedOn, TestSet test) {
-        return test.score(trainedOn, sampleCount, new Segmenter(run, network));
+    public UNetScore score(TrainingSet set, TestSet test) {
+        return test.score(set, trainedOn.size(), new Segmenter(run, network));
     }
 
     /** The Dice over the pooled pixels of some samples. It only selects weights. */

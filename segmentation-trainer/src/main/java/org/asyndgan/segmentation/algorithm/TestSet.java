@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
@@ -34,7 +34,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
         for (SiteFolder site : sites) {
             SegmentationScorer alone = scorer(run);
             LabelReader labels = LabelReader.of(site);
-            for (CaseFiles files : site.cases(Split.TEST)) {
+            Progress.forEach("test cases of " + site.name(), site.cases(Split.TEST), files -> {
                 LoadedCase loaded =
                         LoadedCase.read(site, files, labels, run.image().plane());
                 Scan scan = loaded.scan();
@@ -45,7 +45,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
                         segmenter.predict(scan),
                         scan.slices(),
                         scan.spacing());
-            }
+            });
             if (!site.cases(Split.TEST).isEmpty()) {
                 bySite.put(site.name(), alone.patients());
             }

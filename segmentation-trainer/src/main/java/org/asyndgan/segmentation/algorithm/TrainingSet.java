@@ -16,6 +16,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
     public static final TrainingSet REAL_ALL = new TrainingSet(Kind.REAL_ALL, List.of());
     public static final TrainingSet FEDAVG = new TrainingSet(Kind.FEDAVG, List.of());
+    public static final TrainingSet TUNED_MEAN = new TrainingSet(Kind.TUNED_MEAN, List.of());
     public static final TrainingSet DRAFT = new TrainingSet(Kind.DRAFT, List.of());
     public static final TrainingSet ASYNDGAN = new TrainingSet(Kind.ASYNDGAN, List.of());
 
@@ -35,13 +36,13 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 : List.of(new TrainingSet(kind, List.of()));
     }
 
-    /** Returns every set in the order of the table, except for the drafts, which need a finished run. */
+    /** Returns every set in the order of the table, except for the drafts and the mean of tuned weights, which need a finished run. */
     public static List<TrainingSet> all(List<String> sites) {
         List<TrainingSet> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             all.addAll(of(kind, sites));
         }
-        all.remove(DRAFT);
+        all.removeAll(List.of(DRAFT, TUNED_MEAN));
         return all;
     }
 
@@ -95,7 +96,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
     /** Whether the U-Net sees synthetic samples, if only in its pre-training. */
     public boolean usesSynthetic() {
-        return kind == Kind.DRAFT || kind == Kind.ASYNDGAN || kind == Kind.BOTH;
+        return kind == Kind.DRAFT || kind == Kind.ASYNDGAN || kind == Kind.BOTH || kind == Kind.TUNED_MEAN;
     }
 
     /** What a U-Net is trained on. */
@@ -112,7 +113,9 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         /** AsynDGAN's synthetic images only. */
         ASYNDGAN("asyndgan", "synthetic images"),
         /** A site's own images, after pre-training on AsynDGAN's. */
-        BOTH("asyndgan+real-", "both");
+        BOTH("asyndgan+real-", "both"),
+        /** The mean of all sites' weights of the kind {@link #BOTH}. Only for experiments, because weights would leave the sites. */
+        TUNED_MEAN("tuned-mean", "mean of the tuned weights");
 
         private final String prefix;
         private final String label;

@@ -1,11 +1,13 @@
 package org.asyndgan.segmentation.evaluation;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
@@ -18,7 +20,9 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.SegmentationData;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
@@ -28,10 +32,16 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
 /**
  * Trains and evaluates the U-Nets of one seed.
  *
- * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in a folder;
+ * <p>A result depends only on the settings and its {@link TrainingSet}. Scores and networks are kept in a folder;
  * interrupted training restarts from the beginning. Different baselines may be scored concurrently.
  */
 public final class Comparison {
+
+    /** Fine-tuning takes a third of the steps from the pre-training, so that every U-Net has equally many. */
+    private static final int STEPS_PER_FINE_TUNING_STEP = 3;
+
+    private static final double FINE_TUNING_RATE = 0.4;
+    private static final String NETWORK = ".safetensors";
 
     private final RunSettings run;
     private final ResultFolder folder;
@@ -60,6 +70,7 @@ public final class Comparison {
     }
 
     private static SegmentationData load(ExperimentSettings settings, List<TrainingSet> sets) {
+        settings.requireTestCases();
         requireMemory(settings, sets);
         return SegmentationData.load(settings.run(), settings.data().sites(), settings.sites());
     }
@@ -78,42 +89,68 @@ public final class Comparison {
      * Trains a U-Net on a training set other than {@link TrainingSet#FEDAVG}, and returns its score.
      *
      * @param synthetic the set's synthetic samples, the same in every call for one set; empty if it uses none
-     * @param steps receives the number of each step, from 1, and before them those of a pre-training that is not
-     *     reused; an exception thrown by it aborts training
+     * @param steps receives the number of each step, from 1, except those of a pre-training that is reused;
+     *     an exception thrown by it aborts training
      */
     public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        return cached(set, () -> trainUNet(set, synthetic, steps));
+        return cached(set, () -> train(set, synthetic, steps, uNet -> evaluate(set, uNet)));
+    }
+
+    /** Returns the file of a set's network, and trains it as {@link #score} does unless the file exists. Needs no test cases. */
+    public Path network(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        Path file = folder.path().resolve(fileOf(set, NETWORK));
+        return Files.exists(file) ? file : train(set, synthetic, steps, uNet -> file);
+    }
+
+    private String fileOf(TrainingSet set, String ending) {
+        return "unets/" + set.name() + "-seed" + run.seed() + ending;
     }
 
     /** Returns the score of a set from the folder, or else computes and stores it. */
     public UNetScore cached(TrainingSet set, Supplier<UNetScore> training) {
-        return folder.computeIfAbsent(
-                "unets/" + set.name() + "-seed" + run.seed() + ".json", UNetScore.class, training);
+        return folder.computeIfAbsent(fileOf(set, ".json"), UNetScore.class, training);
     }
 
-    private UNetScore trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+    private <T> T train(
+            TrainingSet set,
+            List<TrainingSample> synthetic,
+            LongConsumer steps,
+            Function<SegmentationTraining, T> result) {
         Optional<float[]> weights = set.kind() == TrainingSet.Kind.BOTH
                 ? Optional.of(
                         finishedWeights.computeIfAbsent(validationSites(set), sites -> pretrain(set, synthetic, steps)))
                 : Optional.empty();
-        try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
+        RunSettings own = weights.isEmpty()
+                ? run
+                : run.with(Map.of(
+                        "segmentation.steps",
+                        fineTuningSteps(),
+                        "segmentation.learningRate",
+                        FINE_TUNING_RATE * run.segmentation().learningRate()));
+        try (SegmentationTraining uNet = new SegmentationTraining(own, validation(set))) {
             if (weights.isPresent()) {
                 uNet.fineTune(weights.get(), synthetic, samples(set, synthetic));
             } else {
                 uNet.learnFrom(samples(set, synthetic));
             }
-            train(uNet, steps);
-            if (set.equals(TrainingSet.ASYNDGAN)) {
-                finishedWeights.put(validationSites(set), uNet.parameters().values());
-            }
-            return evaluate(set, uNet);
+            long before = run.segmentation().steps() - own.segmentation().steps();
+            finish(uNet, step -> steps.accept(before + step));
+            NetworkFile network = uNet.file(Map.of());
+            folder.write(fileOf(set, NETWORK), file -> SafeTensors.write(file, network.tensors(), network.metadata()));
+            return result.apply(uNet);
         }
     }
 
+    private long fineTuningSteps() {
+        return Math.max(1, run.segmentation().steps() / STEPS_PER_FINE_TUNING_STEP);
+    }
+
     private float[] pretrain(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
+        RunSettings own =
+                run.with("segmentation.steps", Math.max(1, run.segmentation().steps() - fineTuningSteps()));
+        try (SegmentationTraining uNet = new SegmentationTraining(own, validation(set))) {
             uNet.learnFrom(synthetic);
-            train(uNet, steps);
+            finish(uNet, steps);
             return uNet.parameters().values();
         }
     }
@@ -138,7 +175,7 @@ public final class Comparison {
                 .toList();
     }
 
-    private static void train(SegmentationTraining uNet, LongConsumer steps) {
+    private static void finish(SegmentationTraining uNet, LongConsumer steps) {
         while (!uNet.isFinished()) {
             uNet.step();
             steps.accept(uNet.steps());

@@ -24,19 +24,15 @@ import org.asyndgan.protocol.RunSettings;
 public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSummary summary, boolean isRegrouped) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
-    private static final int U_NET_METHOD = 3;
+    private static final int U_NET_METHOD = 4;
 
-    /** Fails with ADG-218 if a site has a reserved name, or ADG-622 if training or test cases are missing. */
+    /** Fails with ADG-218 if a site has a reserved name, or ADG-622 if there are no training cases. */
     public ExperimentSettings {
         List<String> training =
                 data.trainingSites().stream().map(SiteFolder::name).toList();
 
-        if (training.isEmpty()
-                || data.sites().stream().allMatch(site -> site.cases(Split.TEST).isEmpty())) {
-            throw new CodedException(
-                    ErrorCode.EXPERIMENT_DATA_MISSING,
-                    "Folder " + data.root() + " lacks training or test cases, and an experiment needs both. Mark some"
-                            + " \"train\" and some \"test\" in the manifest's split column.");
+        if (training.isEmpty()) {
+            throw lacking(data, "train");
         }
 
         if (training.contains("all")) {
@@ -44,6 +40,24 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
                     ErrorCode.SITE_NAME_INVALID,
                     "Site all in " + data.root() + " uses a reserved name. Rename its folder.");
         }
+    }
+
+    public boolean hasTestCases() {
+        return data.sites().stream().anyMatch(site -> !site.cases(Split.TEST).isEmpty());
+    }
+
+    /** Fails with ADG-622 if there are none. */
+    public void requireTestCases() {
+        if (!hasTestCases()) {
+            throw lacking(data, "test");
+        }
+    }
+
+    private static CodedException lacking(DatasetFolder data, String split) {
+        return new CodedException(
+                ErrorCode.EXPERIMENT_DATA_MISSING,
+                "Folder " + data.root() + " has no cases to " + split + " on. Mark some \"" + split
+                        + "\" in the manifest's split column.");
     }
 
     /** The names of the sites that have training cases. */

@@ -34,7 +34,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     + " “Minus own images” is its gain over the U-Net that was trained on the site’s own images; a negative number is a loss.";
 
     private static final String BOTH_LEGEND =
-            " “Both” is pre-trained on the synthetic images, and then trained like “own images”; it keeps seeing synthetic ones if the site lacks a class.";
+            " “Both” takes two thirds of the same number of steps on the synthetic images, and the rest on the own ones; it keeps seeing synthetic ones if the site lacks a class.";
     private static final String FEDAVG_LEGEND =
             " fedavg divides the steps among the sites, so it sees as many samples as real-all.";
 

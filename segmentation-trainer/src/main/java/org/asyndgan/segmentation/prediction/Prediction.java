@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -39,13 +42,15 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.runtime.checkpoint.StateJson;
+import org.asyndgan.segmentation.algorithm.BrightnessRange;
 import org.asyndgan.segmentation.algorithm.SampleAugmentation;
 import org.asyndgan.segmentation.algorithm.Segmenter;
 
 /**
  * Segments pictures and volumes with a trained network.
  *
- * @param images one image file, one DICOM series, or a folder of them; {@code CASE_0000} and so on are one case
+ * @param images one image file, one DICOM series, or a folder tree of them; {@code CASE_0000} and so on are one case
  * @param weights network weights, as written by the segmentation trainer
  * @param out output folder for the masks
  * @param overwrite whether to replace existing masks
@@ -62,7 +67,8 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     private static final int MAX_LISTED_FAILURES = 20;
 
     /**
-     * Writes one mask per case, on the case's grid: {@code CASE.png} or {@code CASE.nii.gz}. A case that cannot be read
+     * Writes one mask per case, on the case's grid: {@code CASE.png} or {@code CASE.nii.gz}, in the same subfolder.
+     * A case that cannot be read
      * or does not fit the network is listed in the result, and does not stop the others.
      *
      * @param progress receives the number of completed cases, with a fraction of the current one, and the number of cases
@@ -79,12 +85,22 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             assign(file, network);
             List<String> failures = new ArrayList<>();
             List<String> skipped = new ArrayList<>();
-            List<ScanFiles> cases = cases(imageFiles(skipped, failures), run);
+            List<ScanFiles> cases = imageFiles(skipped, failures).stream()
+                    .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .flatMap(files -> cases(files, run).stream())
+                    .toList();
             requireDistinctPaths(cases);
             requireNoOverwrite(cases);
             cases.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));
             Segmenter segmenter = new Segmenter(run, network);
             Set<String> warnings = new LinkedHashSet<>();
+            var differences = new ScanWarnings(
+                    run,
+                    Optional.ofNullable(file.metadata().get(BrightnessRange.METADATA))
+                            .map(json -> StateJson.read(json, BrightnessRange.class)));
+            Map<String, List<String>> casesByWarning = new LinkedHashMap<>();
             int masks = 0;
             Path staging = createStagingFolder();
             try {
@@ -92,6 +108,9 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                     int before = i;
                     Optional<String> failure = segment(cases.get(i), run, scan -> {
                         check(scan, run, warnings);
+                        differences.of(scan).forEach(warning -> casesByWarning
+                                .computeIfAbsent(warning, first -> new ArrayList<>())
+                                .add(mask(scan.files()).toString()));
                         LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
                         write(scan, mask, run.classTable(), staging);
                     });
@@ -102,6 +121,8 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             } finally {
                 FolderTree.discard(staging);
             }
+            casesByWarning.forEach((warning, names) ->
+                    warnings.add(warning + " This concerns " + names.size() + " of the masks: " + Listing.some(names)));
             return new WrittenMasks(masks, run.classTable(), skipped, List.copyOf(warnings), failures);
         } catch (IOException e) {
             throw notWritten(out, e);
@@ -180,14 +201,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         return new CodedException(
                 ErrorCode.WEIGHTS_INVALID,
                 "The weights " + weights + " cannot be used (" + reason
-                        + "). Pass the folder of a finished run, or the network.safetensors in a trainer's state folder.",
+                        + "). Pass the folder of a finished run or evaluation, or the network.safetensors in a trainer's state folder.",
                 cause);
     }
 
     /** Returns the pictures and volumes, and adds every other entry to one of the lists. */
     private List<Path> imageFiles(List<String> skipped, List<String> failures) {
         List<Path> files = new ArrayList<>();
-        for (Path entry : entries()) {
+        for (Path entry : entries(failures)) {
             try {
                 if (ScanFiles.baseName(entry).isPresent()) {
                     files.add(entry);
@@ -249,13 +270,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
     }
 
-    /** Groups the files into cases. The channel names are those of a {@code dataset.json} beside the folder, if any. */
+    /** Groups the files into cases. The channel names are those of a {@code dataset.json} beside an enclosing folder {@code images}, if any. */
     private List<ScanFiles> cases(List<Path> files, RunSettings run) {
-        Path folder = files.get(0).toAbsolutePath().normalize().getParent();
-        boolean isInDataset =
-                folder.getParent() != null && folder.getFileName().toString().startsWith("images");
-        Map<Integer, String> names =
-                isInDataset ? DatasetJson.in(folder.getParent()).channelNames() : Map.of();
+        Map<Integer, String> names = Stream.iterate(
+                        files.get(0).getParent(), folder -> folder.getParent() != null, Path::getParent)
+                .filter(folder -> Listing.name(folder).startsWith("images"))
+                .findFirst()
+                .map(folder -> DatasetJson.in(folder.getParent()).channelNames())
+                .orElse(Map.of());
         Set<String> bases = files.stream()
                 .flatMap(file -> ScanFiles.baseName(file).stream())
                 .collect(Collectors.toSet());
@@ -292,6 +314,10 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         if (lacksChannel) {
             warnings.add("Some cases have only the channels " + scan.channelNames() + "; the others are left blank.");
         }
+        if (run.channels() > 1 && !run.isRgb() && scan.files().channelNames().isEmpty()) {
+            warnings.add("No dataset.json names the channels, so they are read in the order "
+                    + Modality.names(image.modalities()) + ".");
+        }
         warnings.addAll(NameCheck.ofChannels(scan, run.dataset()).findings());
         scan.volume().ifPresent(volume -> volume.remarks().forEach(remark -> warnings.add(remark + ".")));
         requireKnownScale(scan.files().first(), scan.height(), scan.width(), run);
@@ -303,20 +329,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                             + " mm, but the network's are " + image.spacing()
                             + " mm. Correct the spacing in its header.");
         }
-        if (scan.volume().isPresent() && !run.dataset().hasVolumes()) {
-            warnings.add("The network was trained on pictures, so the spacing and plane of volumes cannot be matched.");
-        }
-        if (run.dataset().hasVolumes() && scan.volume().orElseThrow().plane() != image.plane()) {
-            warnings.add("Some volumes are stacks in another plane than the network's, " + image.plane()
-                    + ", and were cut as acquired. Their masks are poor unless it was also trained on such slices.");
-        }
-        if (scan.isBlank()) {
-            warnings.add("Image " + scan.files().first() + " shows nothing but noise, so its mask is empty.");
-        }
     }
 
-    private static String mask(ScanFiles files) {
-        return files.name() + (files.isVolume() ? ".nii.gz" : ".png");
+    /** The path of a case's mask below {@link #out}. */
+    private Path mask(ScanFiles files) {
+        return images.toAbsolutePath()
+                .normalize()
+                .relativize(files.first())
+                .resolveSibling(files.name() + (files.isVolume() ? ".nii.gz" : ".png"));
     }
 
     /** Creates a unique temporary folder, so that concurrent commands can share the output folder. */
@@ -326,16 +346,18 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     }
 
     private void write(Scan scan, LabelMap mask, ClassTable classes, Path staging) {
-        Path file = staging.resolve(mask(scan.files()));
+        Path file = staging.resolve(mask(scan.files()).getFileName());
+        Path target = out.resolve(mask(scan.files()));
         try {
             if (scan.volume().isPresent()) {
-                scan.volume().get().writeLabels(file, classes.valuesOf(mask));
+                scan.volume().get().writeLabels(file, p -> classes.values().get(mask.at(p)));
             } else {
                 PngFile.write(file, mask, classes);
             }
+            PrivateFiles.createFolderIfMissing(target.getParent());
             Files.move(
                     PrivateFiles.restrict(file),
-                    out.resolve(file.getFileName()),
+                    target,
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException | UncheckedIOException e) {
@@ -363,38 +385,76 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
     }
 
-    private List<Path> entries() {
+    private List<Path> entries(List<String> failures) {
         if (!Files.exists(images)) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
                     images + " does not exist. Pass an image or a folder of images to --predict.");
         }
-        if (!Files.isDirectory(images)
-                || ScanFiles.baseName(images.toAbsolutePath().normalize()).isPresent()) {
-            return List.of(images.toAbsolutePath().normalize());
-        }
-        try (Stream<Path> entries = Files.list(images)) {
-            return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
-                    .sorted()
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
+        Path root = images.toAbsolutePath().normalize();
+        try {
+            if (!Files.isDirectory(root)) {
+                return List.of(root);
+            }
+            if (isOut(root)) {
+                throw overwriting(root);
+            }
+            return entriesOf(root, new HashSet<>(), failures);
+        } catch (IOException e) {
             throw unreadable(images, e);
         }
     }
 
-    /** Checks that no mask would overwrite an image. */
-    private void requireDistinctPaths(List<ScanFiles> cases) {
-        Path folder = cases.get(0).first().toAbsolutePath().getParent();
-        try {
-            boolean isSameName = out.toAbsolutePath().normalize().equals(folder.normalize());
-            if (isSameName || (Files.exists(out) && Files.isSameFile(out, folder))) {
-                throw new CodedException(
-                        ErrorCode.PREDICTION_INPUT_INVALID,
-                        "The masks would overwrite the images in " + folder + ". Pass a different folder to --out.");
-            }
-        } catch (IOException e) {
-            throw unreadable(folder, e);
+    /** Lists the files and DICOM series of a tree, without the output folder and the labels of a site's folder. */
+    private List<Path> entriesOf(Path folder, Set<Path> ancestors, List<String> failures) throws IOException {
+        boolean isLabels = Listing.name(folder).startsWith("labels")
+                && Files.isDirectory(folder.resolveSibling(Listing.name(folder).replaceFirst("labels", "images")));
+        if (isOut(folder) || (isLabels && !ancestors.isEmpty()) || !ancestors.add(folder.toRealPath())) {
+            return List.of();
         }
+        boolean isSeries = ScanFiles.baseName(folder).isPresent();
+        List<Path> entries = new ArrayList<>(isSeries ? List.of(folder) : List.of());
+        for (Path entry : Listing.all(folder)) {
+            if (Listing.name(entry).startsWith(".")) {
+                continue;
+            }
+            if (Files.isDirectory(entry)) {
+                try {
+                    entries.addAll(entriesOf(entry, ancestors, failures));
+                } catch (CodedException e) {
+                    failures.add(e.getMessage());
+                }
+            } else if (!isSeries
+                    || (!holdsDicomNames(entry) && ScanFiles.baseName(entry).isPresent())) {
+                entries.add(entry);
+            }
+        }
+        ancestors.remove(folder.toRealPath());
+        return entries;
+    }
+
+    private boolean isOut(Path folder) throws IOException {
+        return out.toAbsolutePath().normalize().equals(folder) || (Files.exists(out) && Files.isSameFile(out, folder));
+    }
+
+    /** Checks that no mask would be written among the images. */
+    private void requireDistinctPaths(List<ScanFiles> cases) throws IOException {
+        Set<Path> folders = new HashSet<>();
+        for (ScanFiles files : cases) {
+            folders.add(files.first().getParent().toRealPath());
+        }
+        for (ScanFiles files : cases) {
+            Path folder = out.toAbsolutePath().normalize().resolve(mask(files)).getParent();
+            if (Files.exists(folder) && folders.contains(folder.toRealPath())) {
+                throw overwriting(folder);
+            }
+        }
+    }
+
+    private static CodedException overwriting(Path folder) {
+        return new CodedException(
+                ErrorCode.PREDICTION_INPUT_INVALID,
+                "The masks would overwrite the images in " + folder + ". Pass a different folder to --out.");
     }
 
     private static CodedException unreadable(Path images, Exception cause) {

@@ -18,7 +18,7 @@ import org.asyndgan.runtime.setting.SettingsException;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
 
-/** The worker that trains a U-Net on a run's synthetic data set and evaluates it on real cases. */
+/** The worker that trains a U-Net on a run's synthetic data set and, if it has real cases, evaluates it on them. */
 @Singleton
 @Requires(env = SegmentationTrainer.NAME)
 public final class SegmentationTrainer implements WorkerRole {
@@ -37,11 +37,6 @@ public final class SegmentationTrainer implements WorkerRole {
 
     /** Validates the local settings immediately, because the run may not start for days. */
     SegmentationTrainer(SegmenterProperties properties, Optional<Report> report) {
-        if (properties.testFolders().isEmpty()) {
-            throw SettingsException.missing(
-                    SegmenterProperties.PREFIX + ".test-folders",
-                    "one or more folders of held-out real cases for evaluation");
-        }
         for (String folder : properties.testFolders()) {
             if (!Files.exists(Path.of(folder))) {
                 throw SettingsException.refused("--test folder " + folder + " does not exist; check the path");

@@ -17,7 +17,7 @@ public record SegmenterProperties(
         @Flag(
                         name = "test",
                         label = "DIR",
-                        value = "Real cases for evaluation: a site folder, or a folder of site folders."
+                        value = "Optional real cases for evaluation: a site folder, or a folder of site folders."
                                 + " All are test cases unless a manifest says otherwise.")
                 @Nullable
                 List<String> testFolders,

@@ -27,7 +27,6 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.runtime.InitialWeights;
 import org.asyndgan.runtime.RunTask;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
@@ -62,6 +61,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private List<TrainingSample> synthetic = List.of();
     private Optional<UNetScore> result = Optional.empty();
 
+    private boolean isDone;
     private SnapshotSchedule snapshots;
     private Optional<String> initialWeights;
 
@@ -137,7 +137,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             return collect();
         }
         if (training.isFinished()) {
-            score();
+            finishTraining();
         } else {
             step();
         }
@@ -189,20 +189,23 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         }
     }
 
-    private void score() {
-        UNetScore score = training.score(TrainingSet.ASYNDGAN, test);
-        write(score);
-        result = Optional.of(score);
-        telemetry.scored(score);
+    private void finishTraining() {
+        if (!test.sites().isEmpty()) {
+            result = Optional.of(training.score(TrainingSet.ASYNDGAN, test));
+        }
+        write();
+        result.ifPresent(telemetry::scored);
+        isDone = true;
     }
 
-    private void write(UNetScore score) {
-        Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(training.chosenStep())));
+    private void write() {
+        Map<String, String> metadata = new TreeMap<>();
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
         try {
-            NetworkFile.of("segmentation", run, training.parameters(), metadata)
-                    .writeTo(state.resolve(SegmentationTrainer.NETWORK_FILE));
-            score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
+            training.file(metadata).writeTo(state.resolve(SegmentationTrainer.NETWORK_FILE));
+            if (result.isPresent()) {
+                result.get().writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
+            }
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
@@ -214,20 +217,13 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public boolean isDone() {
-        return result.isPresent();
+        return isDone;
     }
 
     @Override
     public void finish() {
         report.ifPresent(page -> page.accept(new TrainerResult(
-                state,
-                run,
-                start,
-                properties.testFolders(),
-                result.orElseThrow(),
-                synthetic,
-                received.first().origin(),
-                new TreeMap<>(real.examples()))));
+                state, run, start, properties.testFolders(), result, received, new TreeMap<>(real.examples()))));
     }
 
     @Override

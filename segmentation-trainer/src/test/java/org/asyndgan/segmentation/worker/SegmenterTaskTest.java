@@ -92,7 +92,7 @@ class SegmenterTaskTest implements SampleInbox {
         }
 
         UNetScore score = UNetScore.read(folder.resolve("state/score.json"));
-        assertThat(result.score()).isEqualTo(score);
+        assertThat(result.score()).hasValue(score);
         assertThat(score.samples()).isEqualTo(SAMPLES);
         assertThat(score.score().patients()).isEqualTo(5);
         assertThat(((Scored) events.get(events.size() - 1).data()).scores())
@@ -106,6 +106,19 @@ class SegmenterTaskTest implements SampleInbox {
                 .isEqualTo(score.dice());
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);
+    }
+
+    @Test
+    void trainsTheSameNetworkWithoutAnyRealImage() throws IOException {
+        runToEnd("scored");
+        try (SegmenterTask task = open("state", List.of())) {
+            finish(task);
+        }
+
+        assertThat(result.score()).isEmpty();
+        assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).tensors())
+                .isEqualTo(NetworkFile.read(folder.resolve("scored/network.safetensors"))
+                        .tensors());
     }
 
     @Test
@@ -146,7 +159,7 @@ class SegmenterTaskTest implements SampleInbox {
             finish(task);
         }
 
-        assertThat(result.score().samples()).isEqualTo(2);
+        assertThat(result.score().orElseThrow().samples()).isEqualTo(2);
     }
 
     @Test
@@ -294,11 +307,15 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     private SegmenterTask open(String state) {
+        return open(state, List.of(folder.resolve("data").toString()));
+    }
+
+    private SegmenterTask open(String state, List<String> testFolders) {
         topic.clear();
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(List.of(folder.resolve("data").toString()), null, null, null),
+                new SegmenterProperties(testFolders, null, null, null),
                 folder.resolve(state),
                 this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),

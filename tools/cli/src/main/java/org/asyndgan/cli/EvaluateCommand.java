@@ -16,10 +16,12 @@ import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.DatasetCopies;
 import org.asyndgan.cli.run.RealReferences;
+import org.asyndgan.cli.run.RunOutcome;
 import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.AnnotationSurvey;
@@ -35,16 +37,17 @@ import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code asyndgan evaluate}: measures what a synthetic data set is worth to one hospital. */
+/** {@code asyndgan evaluate}: measures what a synthetic data set is worth to one hospital, and leaves it a model. */
 @Command(
         name = "evaluate",
         description = {
             "Compares U-Nets trained on your own images, on a synthetic data set and on both, on your held-out patients.",
-            "Also looks for copies of your training images in the data set.",
+            "Keeps them for segment --predict. Also looks for copies of your training images in the data set, and fails if it finds one.",
             "Connects to nothing. Finished U-Nets are skipped when the command is repeated."
         },
         footer = "  ./asyndgan evaluate --synthetic synthetic --data /data/mercy --out evaluation")
@@ -92,6 +95,7 @@ public final class EvaluateCommand implements Runnable {
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + synthetic + " and " + data);
             List<TrainingSample> samples = dataset.samples();
+            List<Path> files = dataset.imageFiles();
             ExperimentSettings settings = settings(dataset, screen);
             String identity = dataset.identity();
             Map<String, String> described = settings.describe();
@@ -103,45 +107,84 @@ public final class EvaluateCommand implements Runnable {
             cache.createPrivate();
             cache.requireSettings(described);
 
-            List<UNetScore> scores;
-            String pictures;
-            DatasetCopies copies;
             Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
             try {
                 var real =
                         SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
-                copies = DatasetCopies.find(
+                var copies = DatasetCopies.find(
                         settings.run(),
                         samples,
+                        files,
                         trainingSites(settings, images),
                         cache.path().resolve("copies"),
                         screen);
-                scores = train(new Comparison(settings, cache, real), settings, samples, screen);
-                var shown = real.trainingBySite().isEmpty() ? real.examples() : real.trainingBySite();
-                pictures = RealReferences.of(shown, settings.run()).picturesBeside(samples, settings.run());
+                var comparison = new Comparison(settings, cache, real);
+                if (settings.hasTestCases()) {
+                    List<UNetScore> scores = train(comparison, settings, samples, screen);
+                    RunReport report = RunReport.of(
+                                    settings.run(),
+                                    Map.of("data", data.toString(), "synthetic", identity),
+                                    start,
+                                    scores)
+                            .withAlarms(alarms(settings.run().segmentation().steps()))
+                            .withAlarms(copies.alarms());
+                    String pictures = RealReferences.of(real.trainingBySite(), settings.run())
+                            .picturesBeside(samples, settings.run());
+                    show(report, pictures + Html.note(copies.description()), screen);
+                }
+                if (copies.alarms().isEmpty()) {
+                    screen.note(copies.description());
+                }
+                recommend(comparison, settings, samples, cache, screen);
+                copies.requireNone();
             } finally {
                 FolderTree.discard(images);
             }
-            RunReport report = RunReport.of(
-                            settings.run(), Map.of("data", data.toString(), "synthetic", identity), start, scores)
-                    .withAlarms(alarms(settings.run().segmentation().steps()))
-                    .withAlarms(copies.alarms());
-            RunFolder folder = new RunFolder(out);
-            report.writeTo(folder, pictures + Html.note(copies.description()) + Html.note(SPLIT), "");
-            screen.stage("Done: " + folder.report());
-            report.utility().markdown().lines().forEach(screen::note);
-            screen.note(report.verdict());
-            if (copies.alarms().isEmpty()) {
-                screen.note(copies.description());
-            }
-            screen.note(SPLIT);
         }
+    }
+
+    private void show(RunReport report, String pictures, Screen screen) {
+        RunFolder folder = new RunFolder(out);
+        report.writeTo(folder, pictures + Html.note(SPLIT), "");
+        screen.stage("The report is " + folder.report());
+        report.utility().markdown().lines().forEach(screen::note);
+        screen.note(report.verdict());
+        screen.note(SPLIT);
+    }
+
+    /** The choice is fixed in advance, because a choice by the test patients would inflate the winner's score. */
+    private void recommend(
+            Comparison comparison,
+            ExperimentSettings settings,
+            List<TrainingSample> samples,
+            ResultFolder results,
+            Screen screen) {
+        screen.stage("Saving the recommended U-Net");
+        long total = settings.run().segmentation().steps();
+        Path network = comparison.network(
+                new TrainingSet(Kind.BOTH, settings.sites()),
+                samples,
+                step -> screen.progress("steps", step, total, ""));
+        results.write(SegmentationTrainer.NETWORK_FILE, file -> Files.write(file, Files.readAllBytes(network)));
+        screen.result(List.of(
+                "We recommend the U-Net “both”, which learnt from the synthetic images and then from yours.",
+                settings.hasTestCases()
+                        ? "This choice does not depend on your test patients. The other U-Nets are in "
+                                + network.getParent() + "."
+                        : "It has not been scored, because you have no test cases.",
+                "To segment new scans with it:",
+                "  " + RunsCommand.PROGRAM + " segment --predict DIR --weights " + RunOutcome.shown(out)
+                        + " --out masks"));
     }
 
     /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */
     private static List<SiteDataset> trainingSites(ExperimentSettings settings, Path cache) {
         RunSettings run = settings.run();
         return settings.siteFolders().stream()
+                // A test patient may have trained the generator, if cases were added since.
+                .map(site -> site.withCases(site.cases().stream()
+                        .map(files -> files.with(Split.TRAIN))
+                        .toList()))
                 .map(site -> new CaseCache(cache.resolve(site.name() + ".copies"))
                         .load(site, run.classTable(), run.dataset()))
                 .toList();
@@ -153,7 +196,7 @@ public final class EvaluateCommand implements Runnable {
             return List.of();
         }
         return List.of("The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
-                + " steps, so the scores may be far from their final values, and pre-training may help only because it adds steps. Repeat with --segmentation-steps "
+                + " steps, so the scores may be far from their final values. Repeat with --segmentation-steps "
                 + defaultSteps + " and another --out.");
     }
 

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
+import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Structures;
@@ -82,14 +84,14 @@ public final class InspectCommand implements Callable<Integer> {
                     "--profile cannot be combined with --sheet, because the profile is sent to"
                             + " the centre and the sheet shows real images; run the command once for each");
         }
-        DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
+        DatasetFolder folder = withProgress(() -> DatasetFolder.open(data).with(labels.mapping()));
         if (profile != null
                 && (folder.sites().size() > 1 || folder.trainingSites().isEmpty())) {
             throw new IllegalArgumentException(
                     "--profile describes the training cases of one site; pass that site's folder as --data");
         }
-        DatasetSummary summary =
-                DatasetSummary.of(folder, flags.planner().requested().image().plane());
+        DatasetSummary summary = withProgress(() ->
+                DatasetSummary.of(folder, flags.planner().requested().image().plane()));
         Inspection inspection = Inspection.of(folder, summary);
         inspection.lines().forEach(out::println);
         RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);
@@ -113,6 +115,13 @@ public final class InspectCommand implements Callable<Integer> {
             writeProfile(summary, out);
         }
         return 0;
+    }
+
+    private static <T> T withProgress(Supplier<T> work) {
+        Screen screen = Screen.open();
+        try (screen) {
+            return work.get();
+        }
     }
 
     /** The arguments with which {@code train} reads the data as this command has. */

@@ -90,7 +90,7 @@ public final class ProvisionCommand implements Runnable {
         FederationAddresses addresses = addresses(existing);
         List<SiteId> named = sites.stream().map(SiteId::new).toList();
         if (certificate != null) {
-            Federation.adoptAuthority(out, certificate, key);
+            Federation.adoptAuthority(out, certificate, key, Duration.ofDays(validDays));
         }
         Federation federation = new Federation(out, addresses, named, Duration.ofDays(validDays));
         Optional.ofNullable(addSite).map(SiteId::new).ifPresent(federation::add);
@@ -123,7 +123,8 @@ public final class ProvisionCommand implements Runnable {
         print(federation
                 .composeFile()
                 .map(file -> "Next: build the image (docs/deploy.md). Then start the servers and create the users with"
-                        + " docker compose --project-directory " + file.getParent() + " up --detach")
+                        + " docker compose --project-directory " + file.getParent() + " up --detach"
+                        + System.lineSeparator() + "Without Docker, follow that section of docs/deploy.md instead.")
                 .orElse("Next: start the brokers and the registry proxy (docs/deploy.md), then run"
                         + " ./asyndgan provision --out " + out));
     }

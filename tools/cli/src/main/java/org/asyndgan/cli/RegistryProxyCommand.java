@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.federation.RegistryProxy;
+import org.asyndgan.localstack.LocalRegistry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,8 +36,14 @@ public final class RegistryProxyCommand implements Callable<Integer> {
             description = "The registry-proxy/ folder created by provision.")
     private Path kit;
 
-    @Option(names = "--registry", required = true, paramLabel = "URL", description = "URL of the schema registry.")
+    @Option(names = "--registry", paramLabel = "URL", description = "URL of the schema registry.")
     private String registry;
+
+    @Option(
+            names = "--bundled-registry",
+            paramLabel = "DIR",
+            description = "Instead starts the bundled registry, with its data in this folder.")
+    private Path bundled;
 
     @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Address to listen on (${DEFAULT-VALUE}).")
     private String listen = "127.0.0.1:8443";
@@ -45,10 +52,23 @@ public final class RegistryProxyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LogFile.ofWorker(null);
         InetSocketAddress address = address();
+        if ((registry == null) == (bundled == null)) {
+            throw new ParameterException(spec.commandLine(), "Pass either --registry URL or --bundled-registry DIR.");
+        }
+        if (bundled == null) {
+            return serve(address, registry);
+        }
+        try (var own = new LocalRegistry(bundled)) {
+            own.start();
+            return serve(address, own.url());
+        }
+    }
+
+    private int serve(InetSocketAddress address, String url) throws InterruptedException {
         CountDownLatch shutdown = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(shutdown::countDown, "close-proxy"));
-        try (RegistryProxy proxy = new RegistryProxy(kit, address, registry)) {
-            spec.commandLine().getOut().println("Proxying " + registry + " on port " + proxy.port() + ".");
+        try (RegistryProxy proxy = new RegistryProxy(kit, address, url)) {
+            spec.commandLine().getOut().println("Proxying " + url + " on port " + proxy.port() + ".");
             shutdown.await();
         }
         return 0;

@@ -36,6 +36,11 @@ import picocli.CommandLine.Spec;
 public final class RunsCommand implements Runnable {
 
     private static final int CODE_LENGTH = 6;
+    private static final String BY = " --by 'YOUR NAME'";
+    private static final Optional<String> SUDO_USER = Optional.ofNullable(System.getenv("SUDO_USER"));
+
+    /** How a hospital's staff have called the program. */
+    static final String PROGRAM = SUDO_USER.isPresent() ? "sudo asyndgan" : "asyndgan";
 
     @Spec
     private CommandSpec spec;
@@ -96,11 +101,12 @@ public final class RunsCommand implements Runnable {
         RunReview review = decisions.review(run);
         describe(review, decisions);
         String where = (state == null ? "" : " --state " + state) + (site == null ? "" : " --name " + site);
+        String command = PROGRAM + " runs ";
         if (review.isApprovable()) {
-            print("To approve: asyndgan runs approve " + run + " --sha256 " + review.sha256() + where);
+            print("To approve: " + command + "approve " + run + " --sha256 " + review.sha256() + where + BY);
         }
         if (review.isDeclinable()) {
-            print("To decline: asyndgan runs decline " + run + where);
+            print("To decline: " + command + "decline " + run + where + BY);
         }
     }
 
@@ -234,7 +240,8 @@ public final class RunsCommand implements Runnable {
     }
 
     private String by() {
-        return (person == null ? "" : person + ", ") + "user " + System.getProperty("user.name") + " (command)";
+        return (person == null ? "" : person + ", ") + "user " + System.getProperty("user.name")
+                + SUDO_USER.map(name -> " for " + name).orElse("") + " (command)";
     }
 
     private void print(String text) {

@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "segment",
         description = {
-            "Trains a U-Net on a run's synthetic data set, evaluates it on held-out real images, and writes"
-                    + " report.html to its state folder.",
+            "Trains a U-Net on a run's synthetic data set, and writes both to its state folder. With --test it"
+                    + " also scores the U-Net on real images, in report.html.",
             "With --predict it segments new images with a trained network instead."
         },
         footer = {
@@ -49,7 +49,7 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(
             names = "--weights",
             paramLabel = "PATH",
-            description = "For --predict: a run's folder, or network.safetensors.")
+            description = "For --predict: the folder of a run or of an evaluation, or network.safetensors.")
     private Path weights;
 
     @Option(names = "--out", paramLabel = "DIR", description = "For --predict: folder for the masks.")

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,17 +78,77 @@ class EvaluateCommandTest {
                 RUN.with(Map.of("image.size", 32, "image.labels", List.of(0, 255), "image.channels", Modality.RGB));
         Path site = Path.of("../../samples/nuclei/fluorescence-b");
         SiteDataset real = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
+        SiteDataset stranger = SiteDataset.load(
+                SiteFolder.open(site.resolveSibling("fluorescence-a")), run.classTable(), run.dataset());
         Path dataset = Files.createDirectory(root.resolve("synthetic"));
-        new SyntheticFolder(dataset).writeSamples(List.of(real.testSamples().get(0), real.sample(3, 0)), run);
+        new SyntheticFolder(dataset)
+                .writeSamples(
+                        List.of(
+                                stranger.sample(0, 0),
+                                real.sample(3, 0),
+                                real.testSamples().get(0)),
+                        run);
 
-        List<String> printed = TinyTraining.printedBy(
+        String error = TinyTraining.refused(
                 "evaluate", "--synthetic=" + dataset, "--data=" + site, "--out=" + root.resolve("out"));
 
-        assertThat(printed).anyMatch(line -> line.contains("1 of them is a near copy"));
-        assertThat(root.resolve("out/results/copies").toFile().list()).containsOnly("image-1.png", "real-images.json");
+        assertThat(error).contains("2 of them are near copies");
+        assertThat(root.resolve("out/report.html")).exists();
+        assertThat(root.resolve("out/results/copies").toFile().list())
+                .containsOnly("image-1.png", "image-2.png", "real-images.json");
         assertThat(root.resolve("out/results/copies/real-images.json"))
                 .content()
                 .contains(real.names().get(3));
+    }
+
+    @Test
+    void aHospitalWithOneLabelledCaseEndsWithAMask() throws IOException {
+        TinyTraining.in(root);
+        for (String kind : List.of("images", "labels")) {
+            for (Path file : Listing.all(root.resolve("data/mercy/" + kind)).stream()
+                    .sorted()
+                    .skip(1)
+                    .toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.deleteIfExists(root.resolve("data/manifest.csv"));
+
+        assertThat(String.join(" ", TinyTraining.printedBy(evaluate(TestSamples.export(root, RUN, 3)))))
+                .contains("not been scored", "segment --predict DIR --weights");
+        TinyTraining.succeed(
+                "segment",
+                "--predict=" + root.resolve("data/mercy/images"),
+                "--weights=" + root.resolve("out"),
+                "--out=" + root.resolve("masks"));
+
+        assertThat(root.resolve("masks").toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void findsARealPictureThatReplacesAnImageFile() throws IOException {
+        RunSettings run =
+                RUN.with(Map.of("image.size", 32, "image.labels", List.of(0, 2, 255), "image.channels", Modality.RGB));
+        Path site = Path.of("../../samples/nuclei/fluorescence-b");
+        SyntheticFolder dataset = TestSamples.export(root, run, 3);
+        Path real = SiteFolder.open(site).cases(Split.TRAIN).get(3).image();
+        Files.copy(real, dataset.imageFiles().get(0), StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(TinyTraining.refused(
+                        "evaluate",
+                        "--label-map=2=unlabelled",
+                        "--synthetic=" + dataset.path(),
+                        "--data=" + site,
+                        "--out=" + root.resolve("out")))
+                .contains("near copy");
+    }
+
+    @Test
+    void refusesAFileThatTheCopyCheckWouldNotCover() throws IOException {
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        Files.writeString(dataset.path().resolve("scan.dcm"), "a real scan");
+
+        assertThat(TinyTraining.refused(evaluate(dataset))).contains("scan.dcm");
     }
 
     @Test
@@ -93,8 +156,8 @@ class EvaluateCommandTest {
         assertThat(EvaluateCommand.alarms(200))
                 .singleElement()
                 .asString()
-                .contains("only 200", "--segmentation-steps 500");
-        assertThat(EvaluateCommand.alarms(500)).isEmpty();
+                .contains("only 200", "--segmentation-steps 1000");
+        assertThat(EvaluateCommand.alarms(1000)).isEmpty();
     }
 
     @Test

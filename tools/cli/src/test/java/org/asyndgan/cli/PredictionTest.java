@@ -31,7 +31,6 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TestSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
@@ -290,7 +289,8 @@ class PredictionTest {
         List<String> warnings = warnings();
 
         assertThat(picture("blank.png").voxels()).containsOnly(0);
-        assertThat(warnings).anyMatch(warning -> warning.contains("blank.png shows nothing but noise"));
+        assertThat(warnings)
+                .anyMatch(warning -> warning.contains("blank.png") && warning.contains("nothing but noise"));
     }
 
     /** The network leaves out a square's first rows. They are superior in a sagittal slice, but not in an axial one. */
@@ -335,6 +335,39 @@ class PredictionTest {
     }
 
     @Test
+    void mirrorsTheFoldersOfAnArchive() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        scan(2).write(images.resolve("anna/study/series"));
+        scan(3).write(images.resolve("ben/study/series"));
+        scan(4).write(images.resolve("ben/later.nii"));
+
+        assertThat(predict()).isEqualTo(new Outcome(0, ""));
+
+        for (var mask : Map.of("anna/study/series", 2, "ben/study/series", 3, "ben/later", 4)
+                .entrySet()) {
+            assertThat(TestVolume.readLabels(out.resolve(mask.getKey() + ".nii.gz"))
+                            .dice(truth(mask.getValue(), 0)))
+                    .isGreaterThan(0.9);
+        }
+    }
+
+    @Test
+    void warnsOnlyOfScansThatAreUnlikeTheTrainingData() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        List<Integer> size = List.of(SIDE, SIDE, 2);
+        TestVolume.of(size, MM, (x, y, z) -> isInside(x, y) ? BRIGHT_HU : DARK_HU)
+                .write(images.resolve("usual.nii"));
+        assertThat(warnings()).isEmpty();
+
+        TestVolume.of(size, List.of(3, 3, 9), (x, y, z) -> x == 0 ? DARK_HU : 3000)
+                .write(images.resolve("odd.nii"));
+
+        assertThat(String.join(" ", warnings()))
+                .contains("odd", "coarser", "field of view", "brighter")
+                .doesNotContain("usual");
+    }
+
+    @Test
     void writesOneMaskForAllChannelsOfACaseAndRefusesACaseThatLacksOne() throws IOException {
         learn(ofVolumes("native:-160..240", "contrast:-160..240"), 0);
         scan(2).write(images.resolve("case_7_0000.nii"));
@@ -346,7 +379,7 @@ class PredictionTest {
         assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
 
         Files.delete(images.resolve("case_8_0001.nii"));
-        assertThat(predict("--overwrite")).isEqualTo(new Outcome(0, ""));
+        assertThat(warnings()).anyMatch(warning -> warning.contains("in the order [native, contrast]"));
         assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
         assertThat(TestVolume.readLabels(out.resolve("case_7.nii.gz")).dice(truth(2, 0)))
                 .isGreaterThan(0.9);
@@ -464,7 +497,7 @@ class PredictionTest {
         while (!training.isFinished()) {
             training.step();
         }
-        NetworkFile.of("segmentation", run, training.parameters(), Map.of()).writeTo(weights);
+        training.file(Map.of()).writeTo(weights);
     }
 
     private static RunSettings settings(List<String> channels, int background, int value) {

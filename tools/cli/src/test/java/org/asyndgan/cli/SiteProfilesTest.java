@@ -208,6 +208,7 @@ class SiteProfilesTest {
                 Files.readString(profile)
                         .replace("\"trainingCases\" : 6", "\"trainingCases\" : " + scans)
                         .replace("\"trainingImages\" : 12", "\"trainingImages\" : " + slices)
+                        .replace("horterSide\" : 32", "horterSide\" : 512")
                         .replace("\"pixelSpacing\" : 10.0", "\"pixelSpacing\" : 0.625"));
 
         // 8 GiB hold 16,384 slices of 512 x 512 pixels with their masks.

@@ -56,6 +56,7 @@ final class Authority {
     private static final Duration BACKDATED = Duration.ofHours(1);
     private static final String ENTRY = "key";
     private static final int SERIAL_BITS = 127;
+    private static final int KEY_CERT_SIGN = 5;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final X509Certificate certificate;
@@ -99,7 +100,7 @@ final class Authority {
     /**
      * Reads the certificate and key from PEM files.
      *
-     * @throws CodedException ADG-662 if they cannot be read or do not match
+     * @throws CodedException ADG-662 if they cannot be read, do not match, or are not those of a CA
      */
     static Authority read(Path certificate, Path key) {
         try (PEMParser certificates = parser(certificate);
@@ -121,6 +122,13 @@ final class Authority {
             X509Certificate signer = new JcaX509CertificateConverter().getCertificate(holder);
             if (!matches(privateKey, signer)) {
                 throw invalid(certificate, "does not match the key in " + key, null);
+            }
+            boolean[] usage = signer.getKeyUsage();
+            if (signer.getBasicConstraints() < 0 || (usage != null && !usage[KEY_CERT_SIGN])) {
+                throw invalid(
+                        certificate,
+                        "may not sign certificates: it needs CA:TRUE, and keyCertSign among its key usages",
+                        null);
             }
             return new Authority(signer, privateKey);
         } catch (IOException | GeneralSecurityException e) {
@@ -164,6 +172,18 @@ final class Authority {
                 cause);
     }
 
+    /** Fails with ADG-662 unless the CA is valid today, and outlasts a certificate that is valid from {@code from}. */
+    void requireValidFor(Duration validity, Instant from) {
+        Instant start = certificate.getNotBefore().toInstant();
+        Instant end = certificate.getNotAfter().toInstant();
+        if (Instant.now().isBefore(start) || from.plus(validity).isAfter(end)) {
+            throw new CodedException(
+                    ErrorCode.AUTHORITY_INVALID,
+                    "The CA is valid from " + start + " to " + end + ", which does not cover the next "
+                            + validity.toDays() + " days. Lower --valid-days, or start a new folder with another CA.");
+        }
+    }
+
     byte[] certificatePem() {
         return pem(certificate);
     }
@@ -187,6 +207,7 @@ final class Authority {
      * @param hosts subject alternative names of a server; empty for a client
      */
     byte[] issue(String commonName, Collection<String> hosts, Duration validity, Instant now, String password) {
+        requireValidFor(validity, now);
         KeyPair pair = generateKeyPair();
         try {
             var extensions = new JcaX509ExtensionUtils();

@@ -85,10 +85,11 @@ public final class Federation {
     /**
      * Imports a CA from PEM files into a folder that does not have one yet.
      *
-     * @throws CodedException ADG-662 if they cannot be used
+     * @throws CodedException ADG-662 if they cannot issue certificates of this validity
      */
-    public static void adoptAuthority(Path folder, Path certificate, Path key) {
+    public static void adoptAuthority(Path folder, Path certificate, Path key, Duration validity) {
         Authority given = Authority.read(certificate, key);
+        given.requireValidFor(validity, Instant.now());
         require(
                 Arrays.equals(Authority.in(folder, () -> given).certificatePem(), given.certificatePem()),
                 "The folder " + folder

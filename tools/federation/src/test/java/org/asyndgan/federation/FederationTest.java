@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.asyndgan.kafka.ClientCertificate;
 import org.asyndgan.protocol.SiteId;
@@ -227,14 +229,41 @@ class FederationTest {
                 "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
                         + Files.readString(key));
 
-        Federation.adoptAuthority(folder, certificate, key);
+        Federation.adoptAuthority(folder, certificate, key, Duration.ofDays(1));
 
         assertThat(folder.resolve("authority/certificate.pem")).hasSameBinaryContentAs(certificate);
-        assertThatThrownBy(
-                        () -> Federation.adoptAuthority(folder, certificate, folder.resolve("other/authority/key.pem")))
+        assertThatThrownBy(() -> Federation.adoptAuthority(
+                        folder, certificate, folder.resolve("other/authority/key.pem"), Duration.ofDays(1)))
                 .hasMessageContainingAll("does not match", "(ADG-662)");
-        assertThatThrownBy(() -> Federation.adoptAuthority(folder.resolve("other"), certificate, key))
+        assertThatThrownBy(
+                        () -> Federation.adoptAuthority(folder.resolve("other"), certificate, key, Duration.ofDays(1)))
                 .hasMessageContainingAll("--ca", "ADG-664");
+    }
+
+    @Test
+    void refusesAnAuthorityThatCannotSignOrExpiresTooSoonBeforeWritingAnything() throws Exception {
+        KeyStore server = Kit.read(make(MERCY).kit("broker")).store(Kit.IDENTITY);
+        char[] password = Kit.read(folder.resolve("broker")).keyPassword().toCharArray();
+        Path certificate = pem("CERTIFICATE", server.getCertificate("key").getEncoded());
+        Path key = pem("PRIVATE KEY", server.getKey("key", password).getEncoded());
+        Path fresh = folder.resolve("fresh");
+
+        assertThatThrownBy(() -> Federation.adoptAuthority(fresh, certificate, key, Duration.ofDays(1)))
+                .hasMessageContainingAll("CA:TRUE", "ADG-662");
+        assertThatThrownBy(() -> Federation.adoptAuthority(
+                        fresh,
+                        folder.resolve("authority/certificate.pem"),
+                        folder.resolve("authority/key.pem"),
+                        Duration.ofDays(3651)))
+                .hasMessageContainingAll("--valid-days", "ADG-662");
+        assertThat(fresh).doesNotExist();
+    }
+
+    private Path pem(String kind, byte[] content) throws IOException {
+        return Files.writeString(
+                folder.resolve(kind),
+                "-----BEGIN " + kind + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END "
+                        + kind + "-----\n");
     }
 
     private static List<String> hostsOf(Path kit) throws Exception {

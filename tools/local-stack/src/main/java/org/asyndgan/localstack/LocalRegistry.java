@@ -45,6 +45,11 @@ public final class LocalRegistry implements AutoCloseable {
         this.port = port;
     }
 
+    /** Creates a registry on a free port, without starting it. */
+    public LocalRegistry(Path folder) {
+        this(folder, LoopbackPort.free());
+    }
+
     /** Returns the {@code schema.registry.url} value for clients, which does not change across restarts. */
     public String url() {
         return "http://127.0.0.1:" + port + "/apis/ccompat/v7";

@@ -41,7 +41,7 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
         requireOpenFiles(0);
         return new LocalStack(
                 new LocalBroker(folder.resolve("broker"), settings -> {}),
-                new LocalRegistry(folder.resolve("registry"), LoopbackPort.free()));
+                new LocalRegistry(folder.resolve("registry")));
     }
 
     /** Fails with ADG-117 if this process may not open enough files to serve this many sites. */

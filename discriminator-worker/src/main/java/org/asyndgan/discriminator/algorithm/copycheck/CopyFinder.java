@@ -65,7 +65,11 @@ public final class CopyFinder {
 
     /** Returns a finder for {@link #findCopy}, which searches all of a site's training images. */
     public static CopyFinder forDataset(RunSettings run, SharedMasks masks) {
-        return new CopyFinder(run, masks, ComparedSize.whole(GreyGrid.SIDE), id -> onGrid(masks.clearedSample(id)));
+        return new CopyFinder(run, masks, ComparedSize.whole(GreyGrid.SIDE), id -> {
+            // A data set's images show their unannotated parts too, so none of the real image may be hidden.
+            TrainingSample real = masks.clearedSample(id);
+            return onGrid(new TrainingSample(real.image(), real.labels()));
+        });
     }
 
     /** Returns a finder for whole images at the draft's size. */

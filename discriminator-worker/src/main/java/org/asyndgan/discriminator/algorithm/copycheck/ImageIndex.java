@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Progress;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -95,6 +96,7 @@ final class ImageIndex {
             String patient = images.get(0).toString();
             for (int image : images) {
                 ids.get(image).forEach(id -> add(id, image, patient));
+                Progress.report("real images indexed", patientByMask.size(), masks.count());
             }
         }
     }

@@ -31,7 +31,7 @@ import org.asyndgan.protocol.RunSettings;
 public record StyleCheck(double real, double generated, Mean margin) {
 
     /** docs/experiments.md has the ratios of sound and of barely trained denoisers. */
-    public static final double MIN_RATIO = 0.7;
+    public static final double MIN_RATIO = 0.8;
 
     /** Below this Dice on real slices, the U-Net cannot tell good images from bad ones. */
     private static final double MIN_REAL_DICE = 0.2;

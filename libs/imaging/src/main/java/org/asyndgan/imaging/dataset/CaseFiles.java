@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.dataset;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,6 +15,9 @@ import java.util.Optional;
  */
 public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, String> metadata, String group) {
 
+    /** The metadata that names the person of a DICOM series, after the first case with its PatientID. */
+    static final String DICOM_PATIENT = "dicom patient";
+
     public CaseFiles {
         metadata = Map.copyOf(metadata);
     }
@@ -24,6 +28,22 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
 
     CaseFiles inGroup(String other) {
         return new CaseFiles(scan, label, split, metadata, other);
+    }
+
+    CaseFiles withDicomPatient(String patient) {
+        Map<String, String> more = new HashMap<>(metadata);
+        more.put(DICOM_PATIENT, patient);
+        return new CaseFiles(scan, label, split, more, patient);
+    }
+
+    /** Whether neither a manifest, a DICOM header nor a BIDS name says whose case this is. */
+    public boolean isPatientAssumed() {
+        return declaredPatient().isEmpty() && !hasDicomPatient() && !PatientNames.isBids(name());
+    }
+
+    /** Whether the patient is known from a DICOM PatientID. */
+    public boolean hasDicomPatient() {
+        return metadata.containsKey(DICOM_PATIENT);
     }
 
     /** The base name of the files; it never leaves the site. */
@@ -47,8 +67,8 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
         return isKnown ? Optional.of(namedPatient()) : Optional.empty();
     }
 
-    /** The manifest's patient, or else the one in the name, or else the case itself. */
+    /** The manifest's patient, or else the one in the DICOM header or in the name, or else the case itself. */
     public String namedPatient() {
-        return declaredPatient().orElseGet(() -> PatientNames.patientIn(name()));
+        return declaredPatient().orElseGet(() -> metadata.getOrDefault(DICOM_PATIENT, PatientNames.patientIn(name())));
     }
 }

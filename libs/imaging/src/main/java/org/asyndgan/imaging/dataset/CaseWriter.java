@@ -98,8 +98,7 @@ public record CaseWriter(Path folder, String suffix) {
         for (Map.Entry<Integer, float[][]> channel : channels.entrySet()) {
             grid.writeChannel(image(name, channel.getKey(), NIFTI), channel.getValue());
         }
-        int[] values = values(grid.count() * grid.height() * grid.width(), labels);
-        AtomicFile.writeWithoutSync(label, file -> grid.writeLabels(file, values));
+        AtomicFile.writeWithoutSync(label, file -> grid.writeLabels(file, labels));
     }
 
     private static String flat(String name) {

@@ -120,7 +120,8 @@ public final class FileList {
                     one.group()));
         }
         var none = new SkippedFiles.Count().total(List.of());
-        return new SiteFolder(content.site(), cases, LabelMapping.NONE, content.description(), none);
+        return new SiteFolder(
+                content.site(), PatientGroups.byDicomId(cases), LabelMapping.NONE, content.description(), none);
     }
 
     private Path withoutAdditions(String entry, Case one, Path links) throws IOException {

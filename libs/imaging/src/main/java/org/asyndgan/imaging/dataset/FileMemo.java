@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Remembers a value computed from a file's content until the file changes, by the rules of Git's index. Not thread-safe. */
 final class FileMemo<T> {
@@ -26,20 +27,24 @@ final class FileMemo<T> {
     }
 
     T get(Path file) throws IOException {
-        // Unlike the modification time, ctime cannot be set back.
-        Map<String, Object> attributes = Files.readAttributes(file, "unix:size,lastModifiedTime,ctime,ino");
-        String stamp = attributes.toString();
+        Optional<String> stamp = stamp(file, clock);
         Known<T> last = known.get(file);
-        if (last != null && last.stamp().equals(stamp)) {
+        if (last != null && stamp.equals(Optional.of(last.stamp()))) {
             return last.value();
         }
-        Instant changed = ((FileTime) attributes.get("ctime")).toInstant();
-        boolean isSettled = changed.plus(TIMESTAMP_RESOLUTION).isBefore(clock.instant());
         T value = computation.of(file);
-        if (isSettled) {
-            known.put(file, new Known<>(stamp, value));
-        }
+        stamp.ifPresent(settled -> known.put(file, new Known<>(settled, value)));
         return value;
+    }
+
+    /** Returns a text that changes whenever the file does; empty if the file has only just changed. */
+    static Optional<String> stamp(Path file, InstantSource clock) throws IOException {
+        // Unlike the modification time, ctime cannot be set back.
+        Map<String, Object> attributes = Files.readAttributes(file, "unix:size,lastModifiedTime,ctime,ino");
+        Instant changed = ((FileTime) attributes.get("ctime")).toInstant();
+        return changed.plus(TIMESTAMP_RESOLUTION).isBefore(clock.instant())
+                ? Optional.of(attributes.toString())
+                : Optional.empty();
     }
 
     void forgetDeleted() {

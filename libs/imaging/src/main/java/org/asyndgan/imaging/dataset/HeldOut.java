@@ -3,19 +3,18 @@ package org.asyndgan.imaging.dataset;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.asyndgan.base.Sha256;
 
 /** Selects the test cases if neither a manifest nor nnU-Net's test folders define the split. */
 public enum HeldOut {
     /**
-     * Holds out about a fifth of the patients, chosen by a hash of their ids, or of the file name if there is no id.
+     * Holds out a fifth of the patients, rounded, chosen by a hash of their ids, or of the file name if there is no id.
      *
-     * <p>If the hash selects none of several patients, the one that comes nearest is held out. Adding files therefore
-     * does not move a training case into the test set, unless the hash had selected every patient: then the last one
-     * is kept for training only until there is another. A new picture can also move its {@link NearDuplicates}.
+     * <p>Of several patients, at least one is held out. Each added patient can move one other between training and test,
+     * and a new picture can also move its {@link NearDuplicates}.
      */
     FIFTH,
     /** Holds out all cases, so the whole folder is a test set. */
@@ -27,10 +26,11 @@ public enum HeldOut {
     Set<String> of(Collection<String> groups, String purpose) {
         List<String> ranked = groups.stream()
                 .distinct()
-                .sorted(Comparator.comparingDouble(group -> rank(purpose + group)))
+                .map(group -> Map.entry(group, rank(purpose + group)))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
                 .toList();
-        long selected =
-                ranked.stream().filter(group -> rank(purpose + group) < SHARE).count();
+        long selected = Math.round(SHARE * ranked.size());
         long count = this == ALL ? ranked.size() : Math.min(Math.max(1, selected), ranked.size() - 1L);
         return Set.copyOf(ranked.subList(0, (int) Math.max(0, count)));
     }

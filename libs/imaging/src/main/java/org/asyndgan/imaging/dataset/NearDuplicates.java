@@ -5,14 +5,12 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.PriorityQueue;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
@@ -22,7 +20,7 @@ import org.asyndgan.imaging.image.Resize;
  * Joins the patients of near-duplicate pictures, such as video frames, neighbouring slices and repeated exports.
  *
  * <p>No run setting is an input, so the centre cannot choose one at which the groups fall apart. Volumes are not
- * compared. The time is quadratic in the number of pictures.
+ * compared. All pairs of pictures are compared, but at a few nanoseconds each, and only once for an unchanged folder.
  */
 final class NearDuplicates {
 
@@ -33,7 +31,7 @@ final class NearDuplicates {
     private static final double ALMOST_EQUAL = 0.8;
 
     private static final int SIDE = 64;
-    private static final int COARSE_SIDE = 16;
+    private static final int COARSE_SIDE = PictureSketch.Table.SIDE;
     private static final int MAX_SHIFT = 3;
 
     /** Pictures with fewer pixels of detail can be similar by chance. */
@@ -44,31 +42,40 @@ final class NearDuplicates {
 
     /** A worker lists its folder again and again, but decodes an unchanged picture only once. Guarded by the class. */
     private static final FileMemo<Sketches> SKETCHES = new FileMemo<>(InstantSource.system(), Sketches::read);
+    /** Fewer cases are grouped within a second or two. */
+    private static final int MIN_CACHED_CASES = 500;
 
     private final List<Picture> pictures;
-
-    /** A union-find forest of patients. The root of a group is its first patient in alphabetical order. */
-    private final Map<String, String> parents = new HashMap<>();
+    private final PictureSketch.Table coarse;
+    private final PatientGroups groups = new PatientGroups();
 
     private NearDuplicates(List<Picture> pictures) {
         this.pictures = pictures;
+        this.coarse = new PictureSketch.Table(
+                pictures.stream().map(picture -> picture.sketches().coarse()).toList());
     }
 
     /** Returns the cases with their final {@link CaseFiles#group}, in the same order. */
     static List<CaseFiles> grouped(List<CaseFiles> cases) {
-        var groups = new NearDuplicates(read(cases));
-        for (Picture picture : groups.pictures) {
-            Augmentation.DIHEDRAL
-                    .symmetries()
-                    .forEach(symmetry -> groups.joinWithNearest(picture.transformed(symmetry)));
-        }
-        return cases.stream().map(files -> files.inGroup(groups.root(files))).toList();
+        return cases.size() < MIN_CACHED_CASES
+                ? compared(cases)
+                : GroupCache.ofUser().grouped(cases, NearDuplicates::compared);
+    }
+
+    private static List<CaseFiles> compared(List<CaseFiles> cases) {
+        var search = new NearDuplicates(read(cases));
+        Progress.forEach("pictures compared", search.pictures, picture -> Augmentation.DIHEDRAL
+                .symmetries()
+                .forEach(symmetry -> search.joinWithNearest(picture.transformed(symmetry))));
+        return cases.stream()
+                .map(files -> files.inGroup(search.groups.of(files)))
+                .toList();
     }
 
     private static synchronized List<Picture> read(List<CaseFiles> cases) {
         SKETCHES.forgetDeleted();
         List<Picture> pictures = new ArrayList<>();
-        for (CaseFiles files : cases) {
+        Progress.forEach("pictures read", cases, files -> {
             try {
                 if (!files.scan().isVolume()) {
                     for (Path channel : files.scan().files().values()) {
@@ -78,47 +85,36 @@ final class NearDuplicates {
             } catch (IOException | CodedException e) {
                 // Loading the case will fail, and explain why.
             }
-        }
+        });
         pictures.removeIf(picture -> picture.sketches().fine().content() < MIN_CONTENT);
         return pictures;
     }
 
     private void joinWithNearest(Picture picture) {
         for (Candidate candidate : candidates(picture)) {
-            String own = root(picture.files());
-            String other = root(candidate.picture().files());
-            if (!own.equals(other) && picture.isNearDuplicateOf(candidate.picture())) {
-                List<String> both = List.of(own, other);
-                parents.put(Collections.max(both), Collections.min(both));
+            CaseFiles other = candidate.picture().files();
+            if (!groups.of(picture.files()).equals(groups.of(other))
+                    && picture.isNearDuplicateOf(candidate.picture())) {
+                groups.join(picture.files(), other);
             }
         }
     }
 
     private Collection<Candidate> candidates(Picture picture) {
-        String own = root(picture.files());
+        String own = groups.of(picture.files());
         var nearest = new PriorityQueue<>(Comparator.comparingDouble(Candidate::similarity));
-        for (Picture other : pictures) {
-            double similarity =
-                    picture.sketches().coarse().similarity(other.sketches().coarse(), 0);
-            boolean isNear = nearest.size() < CANDIDATES
-                    || similarity > nearest.element().similarity();
-            if (isNear && !root(other.files()).equals(own)) {
-                nearest.add(new Candidate(other, similarity));
-            }
-            if (nearest.size() > CANDIDATES) {
-                nearest.remove();
+        double[] similarities = coarse.similarities(picture.sketches().coarse());
+        double needed = -1;
+        for (int i = 0; i < similarities.length; i++) {
+            if (similarities[i] > needed && !groups.of(pictures.get(i).files()).equals(own)) {
+                nearest.add(new Candidate(pictures.get(i), similarities[i]));
+                if (nearest.size() > CANDIDATES) {
+                    nearest.remove();
+                }
+                needed = nearest.size() < CANDIDATES ? -1 : nearest.element().similarity();
             }
         }
         return nearest;
-    }
-
-    private String root(CaseFiles files) {
-        String root = files.group();
-        while (parents.containsKey(root)) {
-            root = parents.get(root);
-        }
-        parents.replace(files.group(), root);
-        return root;
     }
 
     private record Candidate(Picture picture, double similarity) {}

@@ -42,7 +42,7 @@ public final class PatientNames {
     }
 
     /** The part of a name that identifies the patient; the whole name if that is unclear. */
-    static String patientIn(String name) {
+    public static String patientIn(String name) {
         for (Pattern pattern : List.of(BIDS, PERSON, SCANS)) {
             String part = part(pattern, name);
             if (!part.equals(name)) {

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.dataset;
 
 import java.util.Arrays;
+import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Dihedral;
 
@@ -95,5 +96,47 @@ final class PictureSketch {
             sum += Long.bitCount(both) - 2 * Long.bitCount(both & opposite);
         }
         return sum;
+    }
+
+    /** Small sketches, packed so that one can be compared with all of them quickly. Not thread-safe. */
+    static final class Table {
+
+        static final int SIDE = 16;
+        private static final int ROWS_PER_WORD = Long.SIZE / SIDE;
+        private static final int WORDS = SIDE / ROWS_PER_WORD;
+
+        private final long[] differs;
+        private final long[] isBrighter;
+        private final double[] scales;
+        private final double[] similarities;
+
+        Table(List<PictureSketch> sketches) {
+            differs = new long[WORDS * sketches.size()];
+            isBrighter = new long[differs.length];
+            for (int row = 0; row < SIDE * sketches.size(); row++) {
+                PictureSketch sketch = sketches.get(row / SIDE);
+                differs[row / ROWS_PER_WORD] |= sketch.differs[row % SIDE] << (row % ROWS_PER_WORD * SIDE);
+                isBrighter[row / ROWS_PER_WORD] |= sketch.isBrighter[row % SIDE] << (row % ROWS_PER_WORD * SIDE);
+            }
+            scales = sketches.stream()
+                    .mapToDouble(sketch -> 1 / Math.sqrt(Math.max(1, sketch.content)))
+                    .toArray();
+            similarities = new double[scales.length];
+        }
+
+        /** The {@link PictureSketch#similarity} of a sketch with each one, without shifts. The next call overwrites the array. */
+        double[] similarities(PictureSketch sketch) {
+            var own = new Table(List.of(sketch));
+            for (int i = 0; i < similarities.length; i++) {
+                int sum = 0;
+                for (int word = 0; word < WORDS; word++) {
+                    long both = own.differs[word] & differs[WORDS * i + word];
+                    sum += Long.bitCount(both)
+                            - 2 * Long.bitCount(both & (own.isBrighter[word] ^ isBrighter[WORDS * i + word]));
+                }
+                similarities[i] = Math.max(0, sum) * own.scales[0] * scales[i];
+            }
+            return similarities;
+        }
     }
 }

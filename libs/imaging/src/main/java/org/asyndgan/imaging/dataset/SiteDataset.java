@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Progress;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.BodyCoverage;
@@ -82,7 +83,12 @@ public final class SiteDataset {
         Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
         Map<Set<Integer>, Path> missing = new LinkedHashMap<>();
         BodyCoverage coverage = BodyCoverage.NONE;
+        long done = 0;
         for (CaseFiles file : folder.cases()) {
+            Progress.report(
+                    "cases of " + folder.name() + " prepared",
+                    done++,
+                    folder.cases().size());
             // Only one case at a time is in memory at native resolution.
             PreparedCase prepared = prepare.apply(file);
             if (file.split() == Split.TRAIN) {

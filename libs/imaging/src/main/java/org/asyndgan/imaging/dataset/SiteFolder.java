@@ -179,6 +179,11 @@ public record SiteFolder(
         return cases.stream().filter(files -> files.split() == split).toList();
     }
 
+    /** Whether the number of patients rests on file names and similarity, and so may be too high. */
+    public boolean arePatientsAssumed() {
+        return cases.stream().anyMatch(CaseFiles::isPatientAssumed);
+    }
+
     /** The named patients of a split, as a new mutable set. */
     public Set<String> patients(Split split) {
         Set<String> patients = new TreeSet<>();
@@ -202,7 +207,7 @@ public record SiteFolder(
                     "Site " + name + " has " + found + " " + purpose + " cases, but " + min
                             + " or more are needed. Add"
                             + " images with labels, or mark more of them \"" + purpose
-                            + "\" in the manifest's split column. Without that column, about a fifth of the patients is held out.");
+                            + "\" in the manifest's split column. Without that column, a fifth of the patients is held out.");
         }
     }
 }

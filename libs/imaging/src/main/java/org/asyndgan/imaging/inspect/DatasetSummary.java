@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -81,9 +81,10 @@ public record DatasetSummary(
     private static Site survey(SiteFolder site, Plane plane, DuplicateImages duplicates) {
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading, duplicates);
-        for (CaseFiles file : site.cases()) {
-            survey.add(file, CaseFacts.of(LoadedCase.read(site, file, reading, plane)));
-        }
+        Progress.forEach(
+                "cases of " + site.name(),
+                site.cases(),
+                file -> survey.add(file, CaseFacts.of(LoadedCase.read(site, file, reading, plane))));
         return survey.site();
     }
 

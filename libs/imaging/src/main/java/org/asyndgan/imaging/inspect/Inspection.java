@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -60,6 +62,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 + summary.classes());
         for (DatasetSummary.Site site : summary.sites()) {
             lines.add(line(site));
+            lines.addAll(patients(site.files()));
             for (String note : site.notes()) {
                 lines.add("    " + note);
                 remarks.add(site.name() + ": " + note);
@@ -141,6 +144,31 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     /** Fails with ADG-220 if there is a serious warning whose code the user has not accepted. */
     public void requireAccepted(Set<WarningCode> accepted) {
         Warning.requireAccepted(warnings, accepted);
+    }
+
+    private static List<String> patients(SiteFolder site) {
+        List<String> lines = new ArrayList<>();
+        if (site.arePatientsAssumed()) {
+            lines.add(
+                    "    The number of patients is only assumed. If a person has several cases, say so in the patient column of manifest.csv.");
+        }
+        if (site.cases().stream()
+                .filter(CaseFiles::hasDicomPatient)
+                .collect(Collectors.groupingBy(CaseFiles::group, Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(series -> 2 * series > site.cases().size())) {
+            lines.add(
+                    "    Most series have the same PatientID, and count as one patient. If an anonymiser wrote it, name the patients in manifest.csv.");
+        }
+        long tested =
+                site.cases(Split.TEST).stream().map(CaseFiles::group).distinct().count();
+        if (!PatientMinimum.isMetBy(tested)) {
+            lines.add(
+                    "    With fewer than " + PatientMinimum.COUNT
+                            + " test patients, evaluate cannot tell whether this site gains. The split column of manifest.csv can hold out more.");
+        }
+        return lines;
     }
 
     private static String line(DatasetSummary.Site site) {

@@ -204,8 +204,8 @@ final class PatientOverlap {
 
         private static Set<String> kinds(SiteFolder site) {
             return undeclared(site).stream()
-                    .map(files -> Names.channelKey(
-                            files.name().substring(files.namedPatient().length())))
+                    .map(files -> Names.channelKey(files.name()
+                            .substring(PatientNames.patientIn(files.name()).length())))
                     .collect(Collectors.toSet());
         }
 

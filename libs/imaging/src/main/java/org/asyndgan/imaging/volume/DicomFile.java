@@ -24,7 +24,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
 /**
- * Parses the top-level pixel and geometry elements of a DICOM file (PS3.5, PS3.10).
+ * Parses the top-level pixel and geometry elements and the patient id of a DICOM file (PS3.5, PS3.10).
  *
  * <p>The preamble and file meta group are optional if the file begins with an element of group 2 or 8. Sequences are
  * skipped, so nested elements cannot override the image's. Only {@link Element} tags are decoded, never names or dates.
@@ -285,6 +285,7 @@ final class DicomFile {
     enum Element {
         TRANSFER_SYNTAX(0x00020010),
         MODALITY(0x00080060),
+        PATIENT_ID(0x00100020),
         THICKNESS(0x00180050),
         SERIES(0x0020000e),
         INSTANCE_NUMBER(0x00200013),

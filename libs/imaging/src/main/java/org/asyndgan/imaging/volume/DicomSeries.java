@@ -55,9 +55,22 @@ final class DicomSeries {
                 read.stream().sorted(Comparator.comparingDouble(this::height)).toList();
     }
 
+    /** Returns the PatientID of the first file, if it has one and can be read. */
+    static Optional<String> patientId(Path entry) {
+        try {
+            return files(entry).findFirst().flatMap(file -> DicomFile.read(file).text(Element.PATIENT_ID));
+        } catch (CodedException e) {
+            // Loading the case will fail, and explain why.
+            return Optional.empty();
+        }
+    }
+
     private static Stream<Path> files(Path entry) {
         return (Files.isDirectory(entry) ? Listing.of(entry) : List.of(entry))
-                .stream().filter(file -> Files.isRegularFile(file) && DicomFile.isOne(file));
+                .stream()
+                        .filter(file -> Files.isRegularFile(file)
+                                && !Listing.name(file).equalsIgnoreCase("DICOMDIR")
+                                && DicomFile.isOne(file));
     }
 
     /**

@@ -31,6 +31,9 @@ final class Geometry {
     /** Oblique slices count as the run's plane up to this angle. Nearer to 90°, their front and back are ambiguous. */
     private static final double MAX_TILT = Math.toRadians(80);
 
+    /** The cosine between two axes up to which ITK takes them for perpendicular. */
+    private static final double MAX_SHEAR = 1e-4;
+
     private final int[] size;
     private final double[][] axes;
     private final double[][] corners;
@@ -53,6 +56,22 @@ final class Geometry {
         double[][] axes = new double[3][];
         Arrays.setAll(axes, n -> Vector.plus(new double[3], spacing[n], plane.direction(n)));
         return ofAxes(size, axes, new double[3]);
+    }
+
+    /** Says why a NIfTI header cannot describe this grid to all tools, as a clause. */
+    Optional<String> irregularity() {
+        for (int k = 0; k < corners.length; k++) {
+            if (Vector.length(Vector.minus(corners[k], Vector.plus(corners[0], k, axes[2]))) > TOLERANCE * spacing(2)) {
+                return Optional.of(
+                        "its slices are unevenly spaced, which NIfTI cannot express, so the two match only slice by slice");
+            }
+        }
+        boolean isSheared = IntStream.range(0, 2)
+                .anyMatch(axis -> Math.abs(Vector.dot(axes[axis], axes[2])) > MAX_SHEAR * spacing(axis) * spacing(2));
+        return isSheared
+                ? Optional.of(
+                        "its slices are sheared, as by a gantry tilt, and tools based on ITK refuse such a NIfTI file")
+                : Optional.empty();
     }
 
     /** Returns the rows of the affine to RAS, [3 · 4]. Unevenly spaced slices get their mean spacing. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -18,6 +19,7 @@ final class NiftiOutput {
 
     private static final int LABEL_INTENT = 1002;
     private static final int MILLIMETRES = 2;
+    private static final int CHUNK_VOXELS = 1 << 16;
 
     /** The four zero bytes after the header that indicate no extensions. */
     private static final int NO_EXTENSION = 4;
@@ -64,10 +66,11 @@ final class NiftiOutput {
      * @param voxels i fastest
      * @param integers the integer types to try in order; float32 is used if none holds all values
      */
-    static void write(Path to, ByteBuffer header, boolean isLabel, float[] voxels, VoxelType... integers)
+    static void write(
+            Path to, ByteBuffer header, boolean isLabel, int count, IntToDoubleFunction voxels, VoxelType... integers)
             throws IOException {
         VoxelType type = Arrays.stream(integers)
-                .filter(each -> holds(each, voxels))
+                .filter(each -> holds(each, count, voxels))
                 .findFirst()
                 .orElse(VoxelType.FLOAT32);
         NiftiField.INTENT_CODE.set(header, isLabel ? LABEL_INTENT : 0);
@@ -77,23 +80,27 @@ final class NiftiOutput {
         NiftiField.SCL_SLOPE.set(header, 1);
         Stream.of(NiftiField.SCL_INTER, NiftiField.INTENT_P, NiftiField.CAL_MAX, NiftiField.CAL_MIN)
                 .forEach(field -> field.set(header, 0));
-        int start = header.capacity() + NO_EXTENSION;
-        byte[] bytes = new byte[start + voxels.length * type.bytes()];
-        header.get(0, bytes, 0, header.capacity());
-        ByteBuffer data = ByteBuffer.wrap(bytes).order(header.order());
-        for (int i = 0; i < voxels.length; i++) {
-            type.put(data, start + i * type.bytes(), voxels[i]);
-        }
+        byte[] start = new byte[header.capacity() + NO_EXTENSION];
+        header.get(0, start, 0, header.capacity());
+        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_VOXELS * type.bytes()).order(header.order());
         Files.createDirectories(to.toAbsolutePath().getParent());
         try (OutputStream out = new GZIPOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
-            out.write(bytes);
+            out.write(start);
+            for (int first = 0; first < count; first += CHUNK_VOXELS) {
+                int length = Math.min(CHUNK_VOXELS, count - first);
+                for (int i = 0; i < length; i++) {
+                    type.put(chunk, i * type.bytes(), (float) voxels.applyAsDouble(first + i));
+                }
+                out.write(chunk.array(), 0, length * type.bytes());
+            }
         }
     }
 
-    private static boolean holds(VoxelType type, float[] voxels) {
+    private static boolean holds(VoxelType type, int count, IntToDoubleFunction voxels) {
         int min = type == VoxelType.INT16 ? Short.MIN_VALUE : 0;
         int max = min + (1 << (Byte.SIZE * type.bytes())) - 1;
-        return IntStream.range(0, voxels.length)
-                .allMatch(i -> voxels[i] >= min && voxels[i] <= max && voxels[i] == (int) voxels[i]);
+        return IntStream.range(0, count)
+                .mapToDouble(voxels)
+                .allMatch(value -> value >= min && value <= max && value == (int) value);
     }
 }

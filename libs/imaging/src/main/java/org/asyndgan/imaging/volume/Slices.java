@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -335,8 +336,23 @@ public final class Slices {
      *
      * @param values 0 … 65535, in the order of {@link #labels}
      */
-    public void writeLabels(Path to, int[] values) throws IOException {
-        NiftiOutput.write(to, header(), true, stored(p -> values[p]), VoxelType.UINT8, VoxelType.UINT16);
+    public void writeLabels(Path to, IntUnaryOperator values) throws IOException {
+        NiftiOutput.write(
+                to,
+                header(),
+                true,
+                count() * height() * width(),
+                stored(values::applyAsInt),
+                VoxelType.UINT8,
+                VoxelType.UINT16);
+    }
+
+    /** Says why other tools could not lay the result of {@link #writeLabels} over the first file, as a clause. */
+    public Optional<String> overlayProblem() {
+        if (keepsHeader) {
+            return Optional.empty();
+        }
+        return isPlaced ? grid.irregularity() : Optional.of("it has no position, so the two match only by voxel index");
     }
 
     /**
@@ -352,24 +368,29 @@ public final class Slices {
                 .filter(Double::isFinite)
                 .min()
                 .orElse(0);
-        float[] voxels = stored(p -> Double.isNaN(value.applyAsDouble(p)) ? min : value.applyAsDouble(p));
-        NiftiOutput.write(to, header(), false, voxels, VoxelType.INT16);
+        IntToDoubleFunction voxels = stored(p -> Double.isNaN(value.applyAsDouble(p)) ? min : value.applyAsDouble(p));
+        NiftiOutput.write(to, header(), false, count() * area, voxels, VoxelType.INT16);
     }
 
     private ByteBuffer header() throws IOException {
         return keepsHeader ? NiftiOutput.headerOf(first) : NiftiOutput.header(grid, isPlaced, acquisitionAxis);
     }
 
-    /** Rearranges values from tall order to the first file's voxel order. */
-    private float[] stored(IntToDoubleFunction tall) {
-        float[] voxels = new float[count() * height() * width()];
-        for (int z = 0; z < count(); z++) {
-            int[] at = Volume.positions(grid, order, z);
-            for (int p = 0; p < at.length; p++) {
-                voxels[at[p]] = (float) tall.applyAsDouble(z * at.length + p);
+    /** Returns a view of values in tall order in the first file's voxel order, so that writing needs less memory than reading. */
+    private IntToDoubleFunction stored(IntToDoubleFunction tall) {
+        int[] tallStrides = {1, width(), width() * height()};
+        int[][] offsets = new int[3][];
+        for (int n = 0; n < 3; n++) {
+            int size = grid.size(order.axis(n));
+            offsets[order.axis(n)] = new int[size];
+            for (int i = 0; i < size; i++) {
+                offsets[order.axis(n)][i] = tallStrides[n] * (order.isReversed(n) ? size - 1 - i : i);
             }
         }
-        return voxels;
+        int columns = grid.size(0);
+        int rows = grid.size(1);
+        return i -> tall.applyAsDouble(
+                offsets[0][i % columns] + offsets[1][i / columns % rows] + offsets[2][i / columns / rows]);
     }
 
     /**
@@ -385,7 +406,7 @@ public final class Slices {
         int[] size = {width, height, values.length / (height * width)};
         ByteBuffer header =
                 NiftiOutput.header(Geometry.ofPlane(plane, size, pixelSpacing, pixelSpacing, sliceSpacing), true, 2);
-        NiftiOutput.write(to, header, false, values, VoxelType.UINT8, VoxelType.INT16);
+        NiftiOutput.write(to, header, false, values.length, i -> values[i], VoxelType.UINT8, VoxelType.INT16);
     }
 
     private static CodedException mismatch(String what) {

@@ -34,6 +34,11 @@ public final class VolumeFiles {
                 .findFirst();
     }
 
+    /** Returns the PatientID of a DICOM series; empty for other volumes. It must not be stored or shown. */
+    public static Optional<String> patientId(Path entry) {
+        return DicomSeries.patientId(entry);
+    }
+
     /** Returns whether the entry is a folder with one volume file per organ, as TotalSegmentator writes. */
     public static boolean isSegmentFolder(Path entry) {
         return !segmentFiles(entry).isEmpty();

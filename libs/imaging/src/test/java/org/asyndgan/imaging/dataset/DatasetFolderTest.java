@@ -83,7 +83,7 @@ class DatasetFolderTest {
 
         assertThat(SiteFolder.open(root.resolve("mercy")).cases(Split.TEST))
                 .extracting(CaseFiles::name)
-                .containsExactly("03", "07", "08");
+                .containsExactly("03", "07");
     }
 
     @Test
@@ -186,7 +186,7 @@ class DatasetFolderTest {
 
         assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().cases(Split.TEST))
                 .extracting(CaseFiles::name)
-                .containsExactly("00", "01", "04", "05", "06");
+                .containsExactly("04", "06");
     }
 
     @Test
@@ -255,15 +255,18 @@ class DatasetFolderTest {
     }
 
     @Test
-    void addingFilesDoesNotMoveATrainingCaseIntoTheTestSet() {
+    void holdsOutAFifthAndAnAddedFileMovesAtMostOneCase() {
         Set<String> trained = new HashSet<>();
         for (int count = 1; count <= 40; count++) {
             // Each new name sorts before all others.
             emptyCase("%02d".formatted(99 - count));
             SiteFolder site = SiteFolder.open(root);
 
-            assertThat(site.cases(Split.TEST)).noneMatch(files -> trained.contains(files.name()));
-            assertThat(site.cases(Split.TEST).isEmpty()).isEqualTo(count == 1);
+            assertThat(site.cases(Split.TEST))
+                    .hasSize(count == 1 ? 0 : Math.max(1, Math.round(count / 5f)))
+                    .filteredOn(files -> trained.contains(files.name()))
+                    .hasSizeLessThanOrEqualTo(1);
+            trained.clear();
             if (count > 1) {
                 site.cases(Split.TRAIN).forEach(files -> trained.add(files.name()));
             }

@@ -29,7 +29,7 @@ class NnUnetTest {
 
         assertThat(site.name()).isEqualTo("mercy");
         assertThat(site.cases()).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
-        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2");
+        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_0");
         assertThat(site.cases().get(1).image()).isEqualTo(mercy.resolve("imagesTr/c_1_0000.png"));
         assertThat(site.cases().get(1).label()).isEqualTo(mercy.resolve("labelsTr/c_1.png"));
         assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "edema", 2, "core"));

@@ -464,7 +464,7 @@ class SlicesTest {
                 .toArray();
         Path mask = folder.resolve("new/mask.nii.gz");
 
-        slices.writeLabels(mask, tall);
+        slices.writeLabels(mask, p -> tall[p]);
 
         float[] stored = VolumeFiles.read(mask, Use.LABEL).get(0).voxels();
         assertThat(IntStream.range(0, 60)).allMatch(i -> stored[i] == step * i);

@@ -260,7 +260,7 @@ public final class SchemaRegistry implements AutoCloseable {
                 ErrorCode.REGISTRY_UNREACHABLE,
                 "The server at " + settings.printedUrl()
                         + " is not a schema registry; it may be a network's login page."
-                        + " Check the URL (Apicurio's ends in /apis/ccompat/v7), and log in to the network if it asks for that.",
+                        + " Check the URL or, behind a registry-proxy, its --registry (Apicurio's ends in /apis/ccompat/v7), and log in to the network if it asks for that.",
                 cause);
     }
 

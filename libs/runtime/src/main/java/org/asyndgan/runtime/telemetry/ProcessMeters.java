@@ -13,9 +13,10 @@ import java.util.stream.DoubleStream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.asyndgan.kafka.ClientTraffic;
 import org.asyndgan.runtime.setting.WorkerProperties;
 
-/** Meters common to all workers: traffic and consumer lag from the Kafka client MBeans, memory and disk. */
+/** Meters common to all workers: Kafka traffic, consumer lag, memory and disk. */
 @Singleton
 final class ProcessMeters implements MeterBinder {
 
@@ -27,10 +28,10 @@ final class ProcessMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry meters) {
-        FunctionCounter.builder("asyndgan.kafka.sent", "outgoing-byte-total", ProcessMeters::total)
+        FunctionCounter.builder("asyndgan.kafka.sent", this, unused -> ClientTraffic.sent())
                 .baseUnit("bytes")
                 .register(meters);
-        FunctionCounter.builder("asyndgan.kafka.received", "incoming-byte-total", ProcessMeters::total)
+        FunctionCounter.builder("asyndgan.kafka.received", this, unused -> ClientTraffic.received())
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("asyndgan.kafka.consumer.lag", ProcessMeters::lag)
@@ -40,11 +41,6 @@ final class ProcessMeters implements MeterBinder {
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("asyndgan.state.free", this::free).baseUnit("bytes").register(meters);
-    }
-
-    private static double total(String attribute) {
-        return ofClients("kafka.producer:type=producer-metrics", attribute).sum()
-                + ofClients("kafka.consumer:type=consumer-metrics", attribute).sum();
     }
 
     private static double lag() {

@@ -105,6 +105,12 @@ public final class Telemetry {
             return local(field, value);
         }
 
+        /** Adds a value for meters only. */
+        public Event metered(String field, double value) {
+            numbers.put(field, value);
+            return this;
+        }
+
         /** Adds the number if there is one. */
         public Event with(String field, OptionalDouble value) {
             return value.isPresent() ? with(field, value.getAsDouble()) : this;
@@ -134,7 +140,9 @@ public final class Telemetry {
 
         private String publicText() {
             StringBuilder line = new StringBuilder(type.name + (step > 0 ? " at step " + step : ""));
-            publicFields.forEach(field -> line.append(", " + field + " " + text(field)));
+            publicFields.stream()
+                    .filter(field -> !text(field).isEmpty())
+                    .forEach(field -> line.append(", " + field + " " + text(field)));
             return line.toString();
         }
 

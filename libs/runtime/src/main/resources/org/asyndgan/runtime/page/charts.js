@@ -5,11 +5,6 @@ import { smooth } from './format.js';
 /** The Okabe-Ito colours that are legible on both black and white. */
 const colours = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#8c8c8c'];
 
-/** Gaps narrower than this many pixels are bridged, because not every step has a value for every site. */
-const leastGap = 24;
-
-const gaps = (plot, index, from, to, holes) => holes.filter(([left, right]) => right - left > leastGap * devicePixelRatio);
-
 export class Chart {
   constructor(place, { height, label }) {
     this.place = place;
@@ -42,12 +37,12 @@ export class Chart {
       series.push(
         { stroke: 'transparent', spanGaps: true, points: { show: false }, label: `${name} max` },
         { stroke: 'transparent', spanGaps: true, points: { show: false }, label: `${name} min` },
-        { label: name, spanGaps: false, gaps, stroke: colour, width: smoothing > 0 ? 0.6 : 1.4, dash, points: { show: rows.length < 3 } },
+        { label: name, spanGaps: true, stroke: colour, width: smoothing > 0 ? 0.6 : 1.4, dash, points: { show: rows.length < 3 } },
       );
       bands.push({ series: [at, at + 1], fill: `${colour}22` });
       if (smoothing > 0) {
         data.push(positive(smooth(pick(column.last), smoothing)));
-        series.push({ label: `${name} smoothed`, stroke: colour, width: 2.2, spanGaps: false, gaps, points: { show: false } });
+        series.push({ label: `${name} smoothed`, stroke: colour, width: 2.2, spanGaps: true, points: { show: false } });
       }
     });
     const key = JSON.stringify([shown, axis, log, smoothing, matchMedia('(prefers-color-scheme: dark)').matches]);

@@ -250,7 +250,10 @@ public record RunFolder(Path path) {
             return given;
         }
         RunFolder run = new RunFolder(given.toAbsolutePath().normalize());
-        return Stream.of(given.resolve(name), given.resolve(role).resolve(name))
+        return Stream.of(
+                        given.resolve(name),
+                        given.resolve(role).resolve(name),
+                        given.resolve("results").resolve(name))
                 .filter(Files::exists)
                 .findFirst()
                 .orElseGet(() -> (Files.exists(run.settings()) ? run.stateOf(role) : given).resolve(name));

@@ -89,6 +89,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         RunSettings run = DataSettings.apply(requested(), fixed().keySet(), data);
         run = withDraftSize(run, data);
         run = withSteps(run, data);
+        run = choose(run, "segmentation.steps", Math.round(run.segmentation().steps() * lengthening(data)));
         run = choose(run, "generator.seesMask", run.draftSteps() > 0 && losesThinnestClass(run, data));
         if (run.generator().kind() != GeneratorKind.TRANSPOSED) {
             run = withFreshGradients(run, data.trainingSites());
@@ -146,7 +147,9 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         }
         int denoisers = denoisers(run, data);
         double lengthening = lengthening(data);
-        boolean refinesBriefly = preset == Preset.DEFAULT && typicalSide(run, data) <= run.draftSize();
+        boolean refinesBriefly = preset == Preset.DEFAULT
+                && typicalSide(run, data)
+                        <= Math.min(run.draftSize(), standard.draft().size());
         long refinerSteps = Math.round(
                 (standard.steps() - standard.draft().steps()) * (refinesBriefly ? REFINING_WITHOUT_ENLARGEMENT : 1));
         long answers =

@@ -12,6 +12,7 @@ import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressState;
+import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
@@ -56,7 +57,9 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     /** Opens a screen on standard output, in UTF-8 regardless of the locale. */
     public static Screen open() {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        return new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
+        var screen = new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
+        Progress.showOn((unit, done, total) -> screen.progress(unit, done, total, ""));
+        return screen;
     }
 
     @Override
@@ -72,7 +75,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
 
     /** Prints a command's result after an empty line, without the time. */
     public synchronized void result(List<String> lines) {
-        close();
+        removeBar();
         out.println();
         lines.forEach(out::println);
     }
@@ -92,7 +95,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     public synchronized void progress(String unit, long done, long total, String details) {
         Instant now = clock.instant();
         long part = PARTS * done / Math.max(1, total);
-        if (!unit.equals(currentUnit)) {
+        if (!unit.equals(currentUnit) || part < printedPart) {
             currentUnit = unit;
             firstAdvance = null;
             firstDone = done;
@@ -114,6 +117,11 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     /** Removes the progress bar. */
     @Override
     public synchronized void close() {
+        Progress.hide();
+        removeBar();
+    }
+
+    private void removeBar() {
         if (bar != null) {
             bar.close();
             bar = null;
@@ -147,7 +155,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     }
 
     private void line(String text) {
-        close();
+        removeBar();
         lastLine = clock.instant();
         out.println("[" + time(Duration.between(start, lastLine).toSeconds()) + "] " + text);
     }

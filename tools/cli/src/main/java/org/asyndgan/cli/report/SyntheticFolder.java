@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,7 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,6 +43,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
@@ -127,8 +132,10 @@ public record SyntheticFolder(Path path) {
     public List<TrainingSample> samples() {
         RunSettings run = run();
         int bytes = run.bytesPerSample();
-        CRC32C checksum = checksum(run);
         try (InputStream in = Files.newInputStream(path.resolve(SAMPLES_FILE))) {
+            // Another version may have written other settings than this one would.
+            CRC32C checksum = new CRC32C();
+            checksum.update(Files.readAllBytes(path.resolve(RUN_FILE)));
             int count = 0;
             byte[] sample = new byte[bytes];
             while (in.readNBytes(sample, 0, bytes) == bytes) {
@@ -142,6 +149,48 @@ public record SyntheticFolder(Path path) {
         } catch (IOException e) {
             throw unreadable(SAMPLES_FILE, e);
         }
+    }
+
+    /**
+     * Lists the files in {@code imagesTr}.
+     *
+     * @throws CodedException ADG-460 if the folder has a file that no export writes, and that no check would cover
+     */
+    public List<Path> imageFiles() {
+        Set<String> known = Set.of(RUN_FILE, CARD_FILE, ORIGIN_FILE, SAMPLES_FILE, DatasetJson.FILE_NAME);
+        String ending = ending(run());
+        try (Stream<Path> tree = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+            List<Path> files = tree.filter(Files::isRegularFile).sorted().toList();
+            List<Path> images = files.stream()
+                    .filter(file -> path.relativize(file)
+                            .toString()
+                            .matches("imagesTr/[^/.][^/]*_000\\d" + Pattern.quote(ending)))
+                    .toList();
+            Set<String> others = files.stream()
+                    .filter(file -> !isFinderFile(file))
+                    .map(file -> path.relativize(file).toString())
+                    .collect(Collectors.toCollection(TreeSet::new));
+            others.removeAll(known);
+            for (Path image : images) {
+                others.remove(path.relativize(image).toString());
+                others.remove("labelsTr/"
+                        + Listing.name(image).replaceFirst("_000\\d(?=" + Pattern.quote(ending) + "$)", ""));
+            }
+            if (!others.isEmpty()) {
+                throw new CodedException(
+                        ErrorCode.OTHER_DATASET,
+                        path + " has files that are no part of a synthetic data set, and cannot be checked for copies: "
+                                + Listing.some(others) + ". Look at them, and move them out of that folder.");
+            }
+            return images;
+        } catch (IOException | UncheckedIOException e) {
+            throw unreadable("imagesTr", e);
+        }
+    }
+
+    /** macOS adds such small files to a copied folder. */
+    private static boolean isFinderFile(Path file) {
+        return Listing.name(file).matches("\\.DS_Store|\\._.*") && file.toFile().length() <= 4L * MAX_BLOCK;
     }
 
     private TrainingSample sample(long index, RunSettings run) {

@@ -97,8 +97,7 @@ final class Baselines implements AutoCloseable {
         if (threads.isShutdown()) {
             throw new CancellationException();
         }
-        // The count starts again after pre-training, but the progress must not fall.
-        steps.merge(set.name(), step, Math::max);
+        steps.put(set.name(), step);
     }
 
     /** Waits for the steps in progress to finish, because native code must not run while the JVM exits. */

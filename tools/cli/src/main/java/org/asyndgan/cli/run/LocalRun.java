@@ -3,6 +3,8 @@ package org.asyndgan.cli.run;
 import static org.asyndgan.cli.run.WorkerCommands.GENERATOR;
 import static org.asyndgan.cli.run.WorkerCommands.SEGMENTER;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,8 @@ import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
 
 /**
  * Executes one run on this machine from its start to its report.
@@ -91,10 +95,11 @@ public final class LocalRun {
      *
      * @param isDemo whether to suggest training on the user's images next, rather than nnU-Net on these
      * @return the exit code: 0 if the report was written, 130 if a signal stopped the run
-     * @throws CodedException if a worker fails, a site pauses itself, or the folder cannot be written
+     * @throws CodedException if a worker fails, a site pauses itself, the data set has a copy, or the folder cannot be written
      */
     public int execute(boolean isDemo) {
         RunOutcome outcome;
+        DatasetCopies copies;
         try (stop;
                 stack;
                 workers;
@@ -111,7 +116,7 @@ public final class LocalRun {
                         baselines) {
                     SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
                     synthetic.write(samples, run, List.of());
-                    DatasetCopies copies = findCopies(samples);
+                    copies = findCopies(samples);
                     screen.note("The data set is written to " + RunOutcome.shown(synthetic.path()));
                     outcome = report(samples, trainUNets(read, samples), copies);
                 }
@@ -122,6 +127,7 @@ public final class LocalRun {
             return STOPPED;
         }
         screen.result(outcome.lines(isDemo));
+        copies.requireNone();
         return 0;
     }
 
@@ -218,8 +224,8 @@ public final class LocalRun {
             requireNotStopped();
             return all.get(index);
         });
-        DatasetCopies copies =
-                DatasetCopies.find(run, synthetic, real, folder.path().resolve("copies"), screen);
+        DatasetCopies copies = DatasetCopies.find(
+                run, synthetic, List.of(), real, folder.path().resolve("copies"), screen);
         SyntheticFolder.of(folder.path()).addResults(samples, run, List.of(), Optional.of(copies.description()));
         return copies;
     }
@@ -277,6 +283,9 @@ public final class LocalRun {
 
     private RunOutcome report(SampleFile samples, List<UNetScore> scores, DatasetCopies copies) {
         screen.stage("Writing the report");
+        Path network = folder.stateOf(SEGMENTER).resolve(SegmentationTrainer.NETWORK_FILE);
+        new ResultFolder(folder.path())
+                .write(SegmentationTrainer.NETWORK_FILE, file -> Files.write(file, Files.readAllBytes(network)));
         SyntheticFolder.of(folder.path()).addResults(samples, run, scores, Optional.of(copies.description()));
         List<String> copyAlarms = copies.alarms();
         List<String> warnings = recorder.writeReport(folder, scores, samples, stack.broker(), copyAlarms)

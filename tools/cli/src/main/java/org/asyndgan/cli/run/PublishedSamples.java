@@ -37,6 +37,13 @@ public final class PublishedSamples {
             return file;
         } catch (RuntimeException e) {
             file.close();
+            if (e instanceof CodedException coded && coded.code() == ErrorCode.BROKER_REFUSES) {
+                throw new CodedException(
+                        ErrorCode.BROKER_REFUSES,
+                        "A site's kit cannot read the data set: the centre reads it with the trainer's kit, and hands it out. "
+                                + e.getMessage().replace(" (" + coded.code() + ")", ""),
+                        e);
+            }
             throw e;
         }
     }

@@ -21,7 +21,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
  * @param scores starting with that of the U-Net on the synthetic images
  * @param warnings the number of warnings that were printed before
  */
-record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings) {
+public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings) {
 
     /** Returns the lines, with a last suggestion that suits the command. */
     List<String> lines(boolean isDemo) {
@@ -102,7 +102,7 @@ record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings) {
     }
 
     /** Returns a path as one word of a shell command, relative to the working directory if it lies within that. */
-    static String shown(Path path) {
+    public static String shown(Path path) {
         Path here = Path.of("").toAbsolutePath();
         String text = (path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path).toString();
         return text.matches("[\\w/.-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

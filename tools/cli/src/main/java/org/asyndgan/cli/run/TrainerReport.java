@@ -2,8 +2,12 @@ package org.asyndgan.cli.run;
 
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.RunReport;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.worker.TrainerResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,15 +19,28 @@ public final class TrainerReport {
 
     private TrainerReport() {}
 
-    /** Writes the report to the trainer's state folder, or fails with ADG-703. */
+    /** Writes the data set beside the trainer's network, and the report if there is a score. Fails with ADG-703 or 712. */
     public static void write(TrainerResult result) {
+        SyntheticFolder dataset = SyntheticFolder.of(result.state());
+        dataset.write(result.synthetic(), result.run(), result.score().stream().toList());
+        SampleOrigin origin = result.synthetic().first().origin();
+        List<String> alarms = LazyList.concat(List.of(origin.alarms(), origin.styleWarnings(result.run())));
+        result.score()
+                .ifPresentOrElse(
+                        score -> report(result, score, alarms), () -> alarms.forEach(alarm -> LOG.warn("{}", alarm)));
+        LOG.info(
+                "The data set is in {}. To use its U-Net: asyndgan segment --predict DIR --weights {} --out masks",
+                dataset.path(),
+                result.state());
+    }
+
+    private static void report(TrainerResult result, UNetScore score, List<String> alarms) {
         RealReferences real = RealReferences.of(result.real(), result.run());
         RunFolder folder = new RunFolder(result.state());
         RunReport report = RunReport.of(
-                        result.run(), Map.of("data", result.testFolders()), result.start(), List.of(result.score()))
-                .withAlarms(result.origin().styleWarnings(result.run()))
-                .withAlarms(result.origin().alarms());
-        report.writeTo(folder, real.picturesBeside(result.synthetic(), result.run()), "");
+                        result.run(), Map.of("data", result.testFolders()), result.start(), List.of(score))
+                .withAlarms(alarms);
+        report.writeTo(folder, real.picturesBeside(result.synthetic().samples(), result.run()), "");
         LOG.info("{}", report.verdict());
         LOG.info("Report: {}", folder.report());
     }

@@ -114,7 +114,7 @@ class GuidesIT {
     }
 
     @Test
-    void aCentreAndAHospitalThatFollowTheirGuidesGetADataSet() throws Exception {
+    void aCentreAndAHospitalThatFollowTheirGuidesGetADataSetAndMasks() throws Exception {
         run(next(centreGuide, "provision --out"));
         Files.writeString(folder.resolve("federation/compose.override.yml"), QUICK_START);
         run(next(centreGuide, "up --detach"));
@@ -154,6 +154,8 @@ class GuidesIT {
         send("synthetic", "/data/synthetic");
         atHospital("chmod -R a+rX /data/synthetic").output();
         assertThat(atHospital(next(hospitalGuide, "evaluate")).output()).contains("report.html");
+        atHospital(next(hospitalGuide, "segment --predict")).output();
+        assertThat(atHospital("sudo ls /var/lib/asyndgan/masks").output()).contains(".png");
         assertThat(centreGuide).as("commands that were not run").isEmpty();
         assertThat(hospitalGuide).as("commands that were not run").isEmpty();
     }

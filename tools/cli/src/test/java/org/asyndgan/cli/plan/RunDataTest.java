@@ -49,15 +49,14 @@ class RunDataTest {
     @Test
     void aResumedRunKeepsItsTestImages() {
         List<String> before = names(LocalData.of(settings, run, Plane.NONE), Split.TEST);
-        // In a new run, the first would be a training case and the second a test case.
         write("00");
         write("-1");
 
         LocalData after = LocalData.of(settings, run, Plane.NONE);
 
-        assertThat(before).containsExactly("03", "07", "08");
+        assertThat(before).containsExactly("03", "07");
         assertThat(names(after, Split.TEST)).isEqualTo(before);
-        assertThat(after.summary().cases(Split.TRAIN)).isEqualTo(7);
+        assertThat(after.summary().cases(Split.TRAIN)).isEqualTo(8);
     }
 
     @Test
@@ -105,7 +104,7 @@ class RunDataTest {
 
         Files.write(image, content);
         assertThat(LocalData.of(settings, run, Plane.NONE).summary().cases(Split.TEST))
-                .isEqualTo(3);
+                .isEqualTo(2);
     }
 
     @Test

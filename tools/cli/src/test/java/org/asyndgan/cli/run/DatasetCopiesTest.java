@@ -27,7 +27,7 @@ class DatasetCopiesTest {
 
         try (Screen screen = Screen.open()) {
             DatasetCopies copies =
-                    DatasetCopies.find(run, List.of(speck), List.of(site), folder.resolve("copies"), screen);
+                    DatasetCopies.find(run, List.of(speck), List.of(), List.of(site), folder.resolve("copies"), screen);
 
             assertThat(copies.alarms()).singleElement().asString().contains("could have been missed");
         }
@@ -46,7 +46,7 @@ class DatasetCopiesTest {
         SiteDataset site = SiteDataset.load(SiteFolder.open(folder.resolve("site")), run.classTable(), run.dataset());
 
         try (Screen screen = Screen.open()) {
-            assertThat(DatasetCopies.find(run, List.of(), List.of(site), folder.resolve("copies"), screen)
+            assertThat(DatasetCopies.find(run, List.of(), List.of(), List.of(site), folder.resolve("copies"), screen)
                             .isComplete())
                     .isFalse();
         }

@@ -1,9 +1,14 @@
 package org.asyndgan.lab.experiment;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
@@ -18,8 +23,11 @@ import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -46,39 +54,88 @@ public final class CompareCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "real-all, real-sites, fedavg, asyndgan+real-sites, or draft (no refiner). Default: all.")
+            description =
+                    "real-all, real-sites, fedavg, asyndgan+real-sites, tuned-mean, or draft (no refiner). Default: all.")
     private List<String> trainOn = List.of("all");
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "U-Net seeds, over which the last table averages (${DEFAULT-VALUE}).")
+    private int seeds = 1;
 
     @Override
     public void run() {
         LogFile.anywhere();
         Engine.useThreads(1);
         RunFolder folder = RunFolder.existing(runs, name);
-        RunSettings run = folder.run();
-        List<UNetScore> scores = new ArrayList<>();
-        scores.add(UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json")));
+        if (seeds < 1) {
+            throw new IllegalArgumentException("--seeds " + seeds + " must be at least 1");
+        }
+        UNetScore own = UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"));
         LocalData data = LocalData.of(folder);
         List<TrainingSet> choices = new ArrayList<>(TrainingSet.all(data.siteNames()));
         choices.remove(TrainingSet.ASYNDGAN);
+        choices.add(TrainingSet.TUNED_MEAN);
         if (!generator(folder).weights().draftTensors().isEmpty()) {
             choices.add(TrainingSet.DRAFT);
         }
+        List<TrainingSet> sets = new ArrayList<>(TrainingSet.named(trainOn, choices));
+        try (Screen screen = Screen.open()) {
+            List<UNetScore> scores = new ArrayList<>(List.of(own));
+            scores.addAll(scores(folder.run(), sets, folder, data, screen));
+            ExperimentCommand.print(scores, screen);
+            sets.add(TrainingSet.ASYNDGAN);
+            for (int seed = 1; seed < seeds; seed++) {
+                scores.addAll(
+                        scores(folder.run().with("seed", folder.run().seed() + seed), sets, folder, data, screen));
+            }
+            screen.result(
+                    GainTable.of(scores, data.siteNames()).markdown().lines().toList());
+        }
+    }
+
+    private static List<UNetScore> scores(
+            RunSettings run, List<TrainingSet> sets, RunFolder folder, LocalData data, Screen screen) {
         var comparison = Comparison.ofBaselines(
                 run, data.folder(), data.summary(), folder.path().resolve("baselines"));
-        try (Screen screen = Screen.open()) {
-            LongConsumer progress =
-                    step -> screen.progress("steps", step, run.segmentation().steps(), "");
-            for (TrainingSet set : TrainingSet.named(trainOn, choices)) {
-                screen.stage("U-Net on " + set.name());
-                scores.add(comparison.cached(set, () -> switch (set.kind()) {
-                    case REAL_ALL, OWN -> comparison.score(set, List.of(), progress);
-                    case FEDAVG -> FederatedTraining.score(run, comparison, progress);
-                    case DRAFT -> comparison.score(set, drafts(folder, data), progress);
-                    case ASYNDGAN, BOTH ->
-                        comparison.score(set, SyntheticFolder.of(folder.path()).samples(), progress);
-                }));
+        SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
+        LongConsumer progress =
+                step -> screen.progress("steps", step, run.segmentation().steps(), "");
+        List<UNetScore> scores = new ArrayList<>();
+        for (TrainingSet set : sets) {
+            screen.stage("U-Net on " + set.name() + ", seed " + run.seed());
+            scores.add(comparison.cached(set, () -> switch (set.kind()) {
+                case REAL_ALL, OWN -> comparison.score(set, List.of(), progress);
+                case FEDAVG -> FederatedTraining.score(run, comparison, progress);
+                case DRAFT -> comparison.score(set, drafts(folder, data), progress);
+                case ASYNDGAN, BOTH -> comparison.score(set, synthetic.samples(), progress);
+                case TUNED_MEAN ->
+                    meanOf(
+                            run,
+                            comparison,
+                            TrainingSet.of(TrainingSet.Kind.BOTH, data.siteNames()).stream()
+                                    .map(tuned -> comparison.network(tuned, synthetic.samples(), progress))
+                                    .toList());
+            }));
+        }
+        return scores;
+    }
+
+    private static UNetScore meanOf(RunSettings run, Comparison comparison, List<Path> networks) {
+        Map<String, FloatTensor> mean = new TreeMap<>();
+        try (var uNet = new SegmentationTraining(run, List.of())) {
+            for (Path network : networks) {
+                NetworkFile.read(network)
+                        .tensors()
+                        .forEach((tensor, values) -> mean.merge(
+                                tensor, values.times(1.0 / networks.size()), (sum, next) -> sum.plus(1, next)));
             }
-            ExperimentCommand.print(scores, screen);
+            StateDictionary.assign(uNet.parameters(), mean);
+            uNet.learnFrom(comparison.real().training());
+            return comparison.evaluate(TrainingSet.TUNED_MEAN, uNet);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

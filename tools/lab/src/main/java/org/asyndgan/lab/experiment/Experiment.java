@@ -43,6 +43,7 @@ public final class Experiment {
 
     /** Fails with ADG-620 if a patient has both training and test cases. */
     public Experiment(ExperimentSettings settings, ResultFolder folder) {
+        settings.requireTestCases();
         settings.data().sites().forEach(Comparison::requireDisjointPatients);
         this.settings = settings;
         this.run = settings.run();

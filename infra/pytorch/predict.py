@@ -1,0 +1,148 @@
+"""Segments one NIfTI scan in PyTorch, as `asyndgan segment --predict` does. Needs torch, numpy and nibabel.
+
+    python predict.py network.safetensors mask.nii.gz CHANNEL.nii.gz [CHANNEL.nii.gz ...]
+
+Give one file per channel, in the run's order. Unlike `segment`, this example does not check that the scan suits the network.
+"""
+import itertools
+import json
+import sys
+
+import nibabel as nib
+import numpy as np
+import torch
+import torch.nn.functional as F
+
+# The directions in which slices, rows and columns are counted.
+ORIENTATIONS = {"AXIAL": "SPL", "CORONAL": "PIL", "SAGITTAL": "LIP"}
+BOTH_FLIPS = [[], [-1], [-2], [-2, -1]]
+FLIPS = {"NONE": [[]], "MIRROR": [[], [-1]], "FLIPS": BOTH_FLIPS, "DIHEDRAL": BOTH_FLIPS}
+
+
+def load(path):
+    """Returns the tensors of a safetensors file, and the run's settings."""
+    with open(path, "rb") as file:
+        header = json.loads(file.read(int.from_bytes(file.read(8), "little")))
+        data = bytearray(file.read())
+    run = json.loads(header.pop("__metadata__")["run"])
+    return {name: torch.frombuffer(data[slice(*entry["data_offsets"])], dtype=torch.float32).reshape(entry["shape"])
+            for name, entry in header.items()}, run
+
+
+class UNet:
+    """Maps images [B, C, H, W] in [-1, 1] to logits [B, K, H, W]. H and W must be divisible by `multiple`."""
+
+    def __init__(self, weights):
+        self.weights = weights
+        self.depth = sum(name.startswith("decoder.") and name.endswith(".0.weight") for name in weights)
+        self.outer_levels = sum(name.startswith("outer.") and name.endswith(".0.weight") for name in weights)
+        self.multiple = 2 ** (self.depth + self.outer_levels)
+
+    def conv(self, x, name, stride=1, padding=1):
+        return F.conv2d(x, self.weights[name + ".weight"], self.weights[name + ".bias"], stride, padding)
+
+    def layer(self, x, block, index, stride=1):
+        x = self.conv(x, f"{block}.{index}", stride)
+        norm = f"{block}.{index + 1}"
+        return F.leaky_relu(F.instance_norm(x, weight=self.weights[norm + ".weight"], bias=self.weights[norm + ".bias"]))
+
+    def block(self, x, name):
+        return self.layer(self.layer(x, name, 0), name, 3)
+
+    def inner(self, x, level=0):
+        skip = self.block(x, f"encoder.{level}")
+        if level == self.depth:
+            return skip
+        below = F.interpolate(self.inner(F.max_pool2d(skip, 2), level + 1), scale_factor=2)
+        return self.block(torch.cat([skip, self.conv(below, f"upsample.{level}.1")], 1), f"decoder.{level}")
+
+    def outer(self, x, level):
+        skip = self.layer(x, f"outer.{level}", 0, stride=2)
+        if level == 1:
+            return self.inner(skip)
+        return self.layer(skip + F.interpolate(self.outer(skip, level - 1), scale_factor=2), f"outer.{level}", 3)
+
+    def __call__(self, x):
+        if self.outer_levels == 0:
+            return self.conv(self.inner(x), "head", padding=0)
+        return F.pixel_shuffle(self.conv(self.outer(x, self.outer_levels), "head", padding=0), 2)
+
+
+def percentile_window(volume):
+    """The 0.5th and 99.5th percentiles. A constant background around the body is left out, and becomes black."""
+    def ends(values):
+        return np.nanquantile(values, 0.005, method="lower"), np.nanquantile(values, 0.995, method="higher")
+
+    floor = np.nanmin(volume)
+    border = np.concatenate([volume[:, [0, -1]].ravel(), volume[:, 1:-1, [0, -1]].ravel()])
+    body = volume[volume > floor]
+    low, high = ends(body)
+    has_background = np.mean(border[np.isfinite(border)] == floor) >= 0.5 and np.mean(body <= low) <= 0.02
+    return (floor, high) if has_background else ends(volume)
+
+
+def normalise(volume, channel):
+    """Maps a channel to [-1, 1] by its rule, such as T1:percentile, CT:-160..240 or PET:fixed:0..20."""
+    rule = "-160..240" if channel.upper() == "CT" else channel.split(":")[-1]
+    if ".." not in rule:
+        return np.interp(volume, percentile_window(volume), [-1, 1])
+    low, high = map(float, rule.split(".."))
+    if ":fixed:" in channel:
+        return np.interp(volume, [low, high, low + 5 * (high - low)], [-1, 0.75, 1])
+    return np.interp(volume, [min(-1000, low), low, high, max(3000, high)],
+                     [-1, -0.75 if low > -1000 else -1, 0.75 if high < 3000 else 1, 1])
+
+
+def resize(x, size):
+    """Shrinks the last two axes by averaging areas, and enlarges them linearly."""
+    def matrix(old, new):
+        if new > old:
+            return F.interpolate(torch.eye(old)[None], new, mode="linear")[0]
+        covered = (torch.linspace(0, old, new + 1) - torch.arange(old)[:, None]).clamp(0, 1)
+        return covered.diff() * new / old
+
+    return matrix(x.shape[-2], size[0]).T @ x @ matrix(x.shape[-1], size[1])
+
+
+def probabilities(net, image, settings):
+    """Averages the predictions for a slice [C, H, W] over flips and overlapping windows."""
+    side = -(-settings["size"] // net.multiple) * net.multiple
+    height, width = image.shape[1:]
+    rows, columns = max(0, side - height), max(0, side - width)
+    padding = [columns // 2, columns - columns // 2, rows // 2, rows - rows // 2]
+    image = F.pad(image, padding, value=-1)
+    ramp = torch.minimum(torch.arange(1, side + 1), torch.arange(side, 0, -1))
+    sums = torch.zeros(len(settings["labels"]), *image.shape[1:])
+    starts = [[*range(0, length - side, side // 2), length - side] for length in image.shape[1:]]
+    for top, left, flip in itertools.product(*starts, FLIPS[settings["symmetry"]]):
+        window = np.s_[:, top:top + side, left:left + side]
+        sums[window] += net(image[window].flip(flip)[None])[0].flip(flip).softmax(0) * ramp.outer(ramp)
+    return F.pad(sums / sums.sum(0), [-pixels for pixels in padding])
+
+
+def predict(network, mask, *files):
+    weights, run = load(network)
+    net, settings = UNet(weights), run["image"]
+    if settings["plane"] not in ORIENTATIONS or len(files) != len(settings["channels"]):
+        sys.exit(f"This example needs a network for volumes, and one file for each of {settings['channels']}.")
+    wanted = nib.orientations.axcodes2ornt(ORIENTATIONS[settings["plane"]])
+    stored = [nib.load(file) for file in files]
+    scans = [scan.as_reoriented(nib.orientations.ornt_transform(nib.io_orientation(scan.affine), wanted)) for scan in stored]
+    spacing = nib.affines.voxel_sizes(scans[0].affine)
+    if spacing[1:].max() > 1.25 * max(spacing[0], spacing[1:].min()):
+        sys.exit(f"The scan has thick slices in another plane than {settings['plane']}. Use asyndgan segment --predict.")
+
+    volume = np.stack([normalise(scan.get_fdata(), channel) for scan, channel in zip(scans, settings["channels"])], 1)
+    shape = volume.shape[2:]
+    size = [int(pixels * mm / settings["spacing"] + 0.5) for pixels, mm in zip(shape, spacing[1:])]
+    classes = [resize(probabilities(net, resize(image, size), settings), shape).argmax(0)
+               for image in torch.from_numpy(volume).float().nan_to_num(-1)]
+    values = np.array(settings["labels"], np.min_scalar_type(max(settings["labels"])))
+    labels = nib.Nifti1Image(values[np.stack(classes)], scans[0].affine)
+    nib.save(labels.as_reoriented(nib.orientations.ornt_transform(wanted, nib.io_orientation(stored[0].affine))), mask)
+
+
+if __name__ == "__main__":
+    if len(sys.argv) < 4:
+        sys.exit(__doc__)
+    predict(*sys.argv[1:])

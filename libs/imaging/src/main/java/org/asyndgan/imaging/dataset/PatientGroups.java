@@ -1,0 +1,59 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.asyndgan.imaging.volume.VolumeFiles;
+
+/** A union-find forest of patients. A group is named after its first patient in alphabetical order. Not thread-safe. */
+final class PatientGroups {
+
+    private final Map<String, String> parents = new HashMap<>();
+
+    /**
+     * Joins the DICOM series that have one PatientID and no patient in the manifest. If all have the same id, an anonymiser
+     * is taken to have written it. The ids themselves are not kept.
+     */
+    static List<CaseFiles> byDicomId(List<CaseFiles> cases) {
+        Map<String, List<CaseFiles>> byId = new HashMap<>();
+        for (CaseFiles files : cases) {
+            if (files.scan().isVolume() && files.declaredPatient().isEmpty()) {
+                VolumeFiles.patientId(files.image())
+                        .ifPresent(id -> byId.computeIfAbsent(id, first -> new ArrayList<>())
+                                .add(files));
+            }
+        }
+        if (byId.size() < 2) {
+            return cases;
+        }
+        var groups = new PatientGroups();
+        byId.values().forEach(own -> own.forEach(files -> groups.join(own.get(0), files)));
+        Set<CaseFiles> identified = byId.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        return cases.stream()
+                .map(files -> identified.contains(files)
+                        ? files.withDicomPatient(groups.of(files))
+                        : files.inGroup(groups.of(files)))
+                .toList();
+    }
+
+    void join(CaseFiles one, CaseFiles other) {
+        List<String> both = List.of(of(one), of(other));
+        if (!both.get(0).equals(both.get(1))) {
+            parents.put(Collections.max(both), Collections.min(both));
+        }
+    }
+
+    /** The name of a case's group. */
+    String of(CaseFiles files) {
+        String root = files.group();
+        while (parents.containsKey(root)) {
+            root = parents.get(root);
+        }
+        parents.replace(files.group(), root);
+        return root;
+    }
+}

@@ -1,0 +1,49 @@
+package org.asyndgan.imaging.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DicomPatientsTest {
+
+    private static final int PATIENT_ID = 0x00100020;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theSeriesOfOnePersonAreOnePatient() throws IOException {
+        SiteFolder site = fifteenSeriesOf(3);
+
+        assertThat(site.patients(Split.TRAIN)).hasSize(2).noneMatch(name -> name.contains("person"));
+        assertThat(site.cases(Split.TEST)).hasSize(5);
+        assertThat(site.arePatientsAssumed()).isFalse();
+    }
+
+    @Test
+    void oneIdForEveryoneIsIgnored() throws IOException {
+        SiteFolder site = fifteenSeriesOf(1);
+
+        assertThat(site.patients(Split.TRAIN)).hasSize(12);
+        assertThat(site.arePatientsAssumed()).isTrue();
+    }
+
+    private SiteFolder fifteenSeriesOf(int people) throws IOException {
+        for (String kind : List.of("images", "labels")) {
+            for (int i = 0; i < 15; i++) {
+                Path series = Files.createDirectories(folder.resolve("mercy/" + kind + "/visit" + i));
+                new DicomWriter(1, 2, 0, 1, 1, 0)
+                        .text(PATIENT_ID, "LO", "person" + i % people)
+                        .write(series.resolve("1.dcm"));
+            }
+        }
+        return SiteFolder.open(folder.resolve("mercy"));
+    }
+}
