@@ -32,6 +32,7 @@ await browser.run(async () => {
   assert.match(await browser.text(page, '#batch'), /yours, most similar/);
   assert.equal(await page.locator('#gallery .probe').count(), 3);
   assert.match(await browser.text(page, '#wire'), /Outgoing: losses on real images\s+not sent/);
+  await page.getByText('Show all settings').click();
   assert.match(await browser.text(page, '#settings'), /asyndgan\.site\.copy-check[^]*run\.image\.size/);
   await page.locator('#zoom').selectOption('1');
   await page.locator('#opacity').fill('80');
