@@ -46,9 +46,9 @@ class AuditCommandTest {
                 "--draft-unchecked",
                 "--draft-site-steps=2");
 
-        // Each group trains on 4 of its 5 pictures.
         assertThat(output)
-                .contains("Group 1, 4 training images", "Group 2, 4 training images", "error ratio", "| 8, 8 ");
+                .contains("Group 1, 5 training images", "Group 2, 5 training images", "error ratio", "| 10, 10 ");
+        assertThat(output).as("the noise of an untrained denoiser's gap").containsPattern("standard error of 0.0[01]");
         assertThat(audit(1, "memorisation", DATA, "--patients=21")).contains("--patients 21 is out of range");
     }
 

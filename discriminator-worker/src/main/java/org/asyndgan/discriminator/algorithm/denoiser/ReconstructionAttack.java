@@ -32,6 +32,9 @@ public final class ReconstructionAttack {
     /** Keeps an error positive and finite. It is far below the square of one grey level. */
     private static final double EPSILON = 1e-6;
 
+    /** A reconstruction with less than this fraction of the real image's detail is nearly flat. */
+    private static final double MIN_DETAIL = 0.1;
+
     private final List<Reconstruction> seen = new ArrayList<>();
     private final List<Reconstruction> unseen = new ArrayList<>();
     private final List<Mean> gaps = new ArrayList<>();
@@ -104,7 +107,7 @@ public final class ReconstructionAttack {
         for (int patient = 0; patient < gaps.length; patient++) {
             int slices = patients.get(patient).size();
             for (int slice = 0; slice < slices; slice++) {
-                gaps[patient] += (byOwn.next().correlation() - byOther.next().correlation()) / slices;
+                gaps[patient] += (byOwn.next().dampedCorrelation() - byOther.next().dampedCorrelation()) / slices;
             }
         }
         return Mean.of(gaps);
@@ -162,6 +165,12 @@ public final class ReconstructionAttack {
             FloatTensor actual = detail(image);
             double product = expected.dot(actual);
             return product == 0 ? 0 : product / (expected.norm() * actual.norm());
+        }
+
+        /** The {@link #correlation}, scaled down for a nearly flat image: an untrained network's correlates by chance. */
+        double dampedCorrelation() {
+            double needed = MIN_DETAIL * detail(real.image()).norm() + EPSILON;
+            return correlation() * Math.min(1, detail(image).norm() / needed);
         }
 
         /** Returns the real image on the left and the reconstruction on the right, [C, N, 2N]. */
