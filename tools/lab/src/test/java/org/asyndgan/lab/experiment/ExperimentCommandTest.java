@@ -53,12 +53,12 @@ class ExperimentCommandTest {
 
         assertThat(folder.resolve("out/utility.csv")).content().contains(",both,");
 
-        // 3,000 steps show each of the few images more than 40 times.
+        // 500 steps show each of the few images more than 40 times.
         assertThat(run(1, experiment()))
                 .contains(
                         "discriminator.augmented was false and is now true",
-                        "segmentation.steps was 1 and is now 500",
-                        "steps was 2 and is now 3800.");
+                        "segmentation.steps was 1 and is now 1000",
+                        "steps was 2 and is now 1300.");
 
         Path labels = folder.resolve("data/north/labels");
         Path swapped = Files.move(labels.resolve("0.png"), folder.resolve("swapped.png"));
