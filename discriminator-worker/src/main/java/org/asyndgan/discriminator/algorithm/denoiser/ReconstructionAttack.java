@@ -107,7 +107,8 @@ public final class ReconstructionAttack {
         for (int patient = 0; patient < gaps.length; patient++) {
             int slices = patients.get(patient).size();
             for (int slice = 0; slice < slices; slice++) {
-                gaps[patient] += (byOwn.next().dampedCorrelation() - byOther.next().dampedCorrelation()) / slices;
+                gaps[patient] +=
+                        (byOwn.next().dampedCorrelation() - byOther.next().dampedCorrelation()) / slices;
             }
         }
         return Mean.of(gaps);
