@@ -37,7 +37,7 @@ import org.asyndgan.segmentation.algorithm.UNetScore;
  */
 public final class Comparison {
 
-    /** Fine-tuning takes a third of the steps from the pre-training, so that every U-Net has equally many. */
+    /** Fine-tuning takes the last third of the steps, so that every U-Net has equally many. */
     private static final int STEPS_PER_FINE_TUNING_STEP = 3;
 
     private static final double FINE_TUNING_RATE = 0.4;

@@ -51,7 +51,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     private static final double MAX_LENGTHENING = 4;
 
-    /** A draft that is not enlarged needs only this fraction of the default refining. */
+    /** A draft that is not enlarged gets only this fraction of the default refining. */
     private static final double REFINING_WITHOUT_ENLARGEMENT = 1.0 / 6;
 
     /** A draft holds a class that is this many of its pixels wide, and any class unless it is enlarged more than twice. */
