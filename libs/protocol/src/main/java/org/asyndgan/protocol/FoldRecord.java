@@ -67,7 +67,7 @@ public record FoldRecord(
      *
      * @param generatedAt step of the weights that generated the batch
      * @param staleness steps that the generator has taken since the batch was generated
-     * @param weight factor of the gradient: π_j (1 + staleness) in sync mode; in async mode what brings it to the sites' common scale;
+     * @param weight factor of the gradient: π_j (1 + staleness) in sync mode; in async mode 1, or more if it is raised and less if it is clipped;
      *     0 for a denoiser's answer that is all NaN
      * @param offset the offset of the gradient in its site's topic
      * @param norm Euclidean norm of the gradient before weighting; 0 for the answer of a denoiser

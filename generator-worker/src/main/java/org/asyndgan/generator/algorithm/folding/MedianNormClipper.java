@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Brings the sites' gradients to a common scale, and clips each to a multiple of it. Since the {@link FairScheduler} limits
+ * Raises small gradients to the sites' common scale, and clips large ones to a multiple of it. Since the {@link FairScheduler} limits
  * the number of a site's gradients, an honest site gets its share of the influence, and a hostile one not much more.
  *
  * <p>A site's level is the median norm of its recent nonzero gradients. With m the median level of n sites, a gradient of
- * norm g at level l is multiplied by min(4, m / l, c · m / g), c = min(2, (n - 1) / 2).
+ * norm g at level l is multiplied by min(4, max(1, m / l), c · m / g), c = min(2, (n - 1) / 2).
+ * A high level is only clipped, because it usually belongs to a site whose images are still poor.
  * Among equal shares, one opposing site thus has
  * at most half the combined weight of the others. A minority of sites cannot move m. With fewer than three sites
  * nothing is changed. The norms come from the journal, so a restart changes nothing.
@@ -45,7 +46,7 @@ record MedianNormClipper(double median, int sites) {
         }
         double maxNorm = Math.min(MAX_CAP, (sites - 1) / 2.0) * median;
         double level = level(recentNorms);
-        return Math.min(maxNorm / norm, level == 0 ? 1 : Math.min(MAX_FACTOR, median / level));
+        return Math.min(maxNorm / norm, level == 0 ? 1 : Math.min(MAX_FACTOR, Math.max(1, median / level)));
     }
 
     /** A patch without annotated pixels has no gradient, and does not count. */

@@ -24,6 +24,13 @@ class MedianNormClipperTest {
     }
 
     @Test
+    void aSiteWhoseImagesAreStillPoorKeepsAllTheInfluenceThatTheLimitAllows() {
+        List.of(2.0, 2.0, 60.0, 60.0).forEach(norm -> add(Status.JOINED, norm));
+
+        assertThat(factor(60, 60.0)).isEqualTo(1.5 * 2 / 60);
+    }
+
+    @Test
     void aSiteGainsNothingByFeigningALowLevel() {
         List.of(1e-9, 3.0, 3.0).forEach(norm -> add(Status.JOINED, norm));
 
