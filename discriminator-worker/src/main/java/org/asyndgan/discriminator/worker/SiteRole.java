@@ -217,16 +217,11 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     /** An automatic approval would otherwise continue such a run without the protection that was agreed to. */
     private void requireNoEarlierPrivacy(RunSettings run) {
-        Map<String, String> terms = decisions
-                .log()
-                .history()
-                .approvedTerms(SiteDecisions.sha256(run))
-                .orElse(Map.of());
-        if (terms.containsKey(SiteProperties.PREFIX + ".privacy-epsilon")) {
+        if (decisions.log().history().wasApprovedWithDifferentialPrivacy(run.name())) {
             throw new CodedException(
                     ErrorCode.PRIVACY_REMOVED,
                     "The run was approved with differential privacy, which has been removed, so the site does not"
-                            + " continue it. Decline the run, and read docs/privacy.md before you approve a new one.");
+                            + " continue it. Decline the run, and read docs/privacy.md before you approve one with another name.");
         }
     }
 

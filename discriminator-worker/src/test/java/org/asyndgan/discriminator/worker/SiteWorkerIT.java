@@ -404,10 +404,11 @@ class SiteWorkerIT {
     void neverContinuesARunThatWasApprovedWithDifferentialPrivacy() throws IOException {
         RunSettings run = open(RUN);
         Files.createDirectories(folder.resolve("state"));
+        // An earlier version had other settings, and so another hash for the same run.
         for (AuditEvent event : List.of(AuditEvent.SEEN, AuditEvent.AUTO_APPROVED)) {
             person().log()
                     .append(AuditEntry.of(event, AuditEntry.WORKER, "")
-                            .about(run.name(), SiteDecisions.sha256(run))
+                            .about(run.name(), SiteDecisions.sha256(run.with("seed", run.seed() + 1)))
                             .withDetails(Map.of("asyndgan.site.privacy-epsilon", "8.0"))
                             .withRunFile(run.toJson()));
         }
