@@ -72,8 +72,8 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
      * or does not fit the network is listed in the result, and does not stop the others.
      *
      * @param progress receives the number of completed cases, with a fraction of the current one, and the number of cases
-     * @throws CodedException before any work, ADG-626 if the weights are invalid, and ADG-210, 213 or 627 if the folders
-     *     or file names are invalid or the scale is unknown; ADG-628 if a mask cannot be written
+     * @throws CodedException before any work, ADG-626 if the weights are invalid, and ADG-627 if the folders
+     *     are invalid or the scale is unknown; ADG-628 if a mask cannot be written
      */
     public WrittenMasks run(BiConsumer<Double, Integer> progress) {
         NetworkFile file = readWeights();
@@ -85,13 +85,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             assign(file, network);
             List<String> failures = new ArrayList<>();
             List<String> skipped = new ArrayList<>();
-            List<ScanFiles> cases = imageFiles(skipped, failures).stream()
+            List<Path> inputs = imageFiles(skipped, failures);
+            List<ScanFiles> cases = inputs.stream()
                     .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()))
                     .values()
                     .stream()
-                    .flatMap(files -> cases(files, run).stream())
+                    .flatMap(files -> casesOrFailure(files, run, failures).stream())
                     .toList();
-            requireDistinctPaths(cases);
+            requireDistinctPaths(cases, inputs);
             requireNoOverwrite(cases);
             cases.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));
             Segmenter segmenter = new Segmenter(run, network);
@@ -162,7 +163,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
      * @param classes maps mask values to classes
      * @param skipped names of the files that are not images
      * @param warnings differences from the training data that may lower the accuracy
-     * @param failures one error message for each case that has no mask
+     * @param failures one error message for each case that has no mask, and for each file that could not be assigned to a case
      */
     public record WrittenMasks(
             int masks, ClassTable classes, List<String> skipped, List<String> warnings, List<String> failures) {
@@ -170,10 +171,11 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         /** Fails with ADG-627, and the reason for each, if any case has no mask. */
         public void requireComplete() {
             if (!failures.isEmpty()) {
-                int unlisted = failures.size() - MAX_LISTED_FAILURES;
+                List<String> reasons = failures.stream().distinct().toList();
+                int unlisted = reasons.size() - MAX_LISTED_FAILURES;
                 throw new CodedException(
                         ErrorCode.PREDICTION_INPUT_INVALID,
-                        failures.stream().limit(MAX_LISTED_FAILURES).collect(Collectors.joining("\n", "", "\n"))
+                        reasons.stream().limit(MAX_LISTED_FAILURES).collect(Collectors.joining("\n", "", "\n"))
                                 + (unlisted > 0 ? "There are " + unlisted + " more such errors.\n" : "")
                                 + "No mask was written for " + failures.size() + " of " + (masks + failures.size())
                                 + " images. Fix them and pass only those to --predict, or repeat with --overwrite.");
@@ -267,6 +269,17 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                             + " pixels on the " + (isWhole ? "longer" : "shorter")
                             + " side, so its scale is unknown. Add --scale keep if it"
                             + " has their magnification, or --scale resize if it shows the same field at another resolution.");
+        }
+    }
+
+    /** Ambiguous file names fail their own folder, but not the rest of a tree. */
+    private List<ScanFiles> casesOrFailure(List<Path> folder, RunSettings run, List<String> failures) {
+        try {
+            return cases(folder, run);
+        } catch (CodedException e) {
+            folder.forEach(
+                    file -> failures.add("The images in " + file.getParent() + " were skipped. " + e.getMessage()));
+            return List.of();
         }
     }
 
@@ -438,10 +451,10 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     }
 
     /** Checks that no mask would be written among the images. */
-    private void requireDistinctPaths(List<ScanFiles> cases) throws IOException {
+    private void requireDistinctPaths(List<ScanFiles> cases, List<Path> inputs) throws IOException {
         Set<Path> folders = new HashSet<>();
-        for (ScanFiles files : cases) {
-            folders.add(files.first().getParent().toRealPath());
+        for (Path input : inputs) {
+            folders.add(input.getParent().toRealPath());
         }
         for (ScanFiles files : cases) {
             Path folder = out.toAbsolutePath().normalize().resolve(mask(files)).getParent();

@@ -424,12 +424,14 @@ class PredictionTest {
     }
 
     @Test
-    void refusesTwoImagesWhoseMasksWouldHaveOneName() throws IOException {
+    void refusesTwoImagesWhoseMasksWouldHaveOneNameButSegmentsOtherFolders() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE, SIDE, false), "one.png");
         save(square(SIDE, SIDE, false), "one.tif");
+        Files.createDirectory(images.resolve("other"));
+        save(square(SIDE, SIDE, false), "other/one.png");
 
-        assertThat(predict().error()).contains(images.resolve("one.png").toString(), "one.tif", "ADG-213");
+        assertThat(predict().error()).contains(images.resolve("one.png").toString(), "one.tif", "ADG-213", "2 of 3");
     }
 
     @Test
@@ -440,6 +442,20 @@ class PredictionTest {
         out = Files.createSymbolicLink(folder.resolve("link"), images);
 
         assertThat(predict("--overwrite").error()).contains("overwrite the images in " + images, "ADG-627");
+        assertThat(images.resolve("one.png")).hasBinaryContent(before);
+    }
+
+    @Test
+    void refusesToWriteOverTheImagesOfASkippedFolder() throws IOException {
+        learn(1, Fit.CROP, 0, 0, 255);
+        Files.createDirectory(images.resolve("images"));
+        for (String name : List.of("one.png", "one.tif", "images/one.png")) {
+            save(square(SIDE, SIDE, false), name);
+        }
+        byte[] before = Files.readAllBytes(images.resolve("one.png"));
+        out = folder;
+
+        assertThat(predict("--overwrite").error()).contains("overwrite the images in " + images);
         assertThat(images.resolve("one.png")).hasBinaryContent(before);
     }
 
