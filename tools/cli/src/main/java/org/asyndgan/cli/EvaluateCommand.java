@@ -168,13 +168,20 @@ public final class EvaluateCommand implements Runnable {
         results.write(SegmentationTrainer.NETWORK_FILE, file -> Files.write(file, Files.readAllBytes(network)));
         screen.result(List.of(
                 "We recommend the U-Net “both”, which learnt from the synthetic images and then from yours.",
-                settings.hasTestCases()
-                        ? "This choice does not depend on your test patients. The other U-Nets are in "
-                                + network.getParent() + "."
-                        : "It has not been scored, because you have no test cases.",
+                howScored(settings, network.getParent()),
                 "To segment new scans with it:",
                 "  " + RunsCommand.PROGRAM + " segment --predict DIR --weights " + RunOutcome.shown(out)
                         + " --out masks"));
+    }
+
+    private static String howScored(ExperimentSettings settings, Path uNets) {
+        if (!settings.hasTestCases()) {
+            return "It has not been scored, because you have no test cases.";
+        }
+        return settings.sites().size() > 1
+                ? "It has learnt from all your sites together, and has not been scored. The scored U-Nets are in "
+                        + uNets + "."
+                : "This choice does not depend on your test patients. The other U-Nets are in " + uNets + ".";
     }
 
     /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */

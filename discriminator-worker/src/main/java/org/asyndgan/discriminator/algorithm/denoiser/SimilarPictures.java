@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.image.Resize;
 
 /**
@@ -75,6 +76,7 @@ final class SimilarPictures {
             Link added = Collections.min(open, strongestFirst);
             open.remove(added);
             tree.add(added);
+            Progress.report("pictures grouped", tree.size(), directions.size() - 1L);
             open.replaceAll(link -> {
                 Link other = Link.between(added.to(), link.to(), directions);
                 return other.cosine() > link.cosine() ? other : link;

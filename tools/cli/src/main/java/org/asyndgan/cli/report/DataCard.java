@@ -43,7 +43,7 @@ record DataCard(
 
     static final String SHARES =
             "The planned share is the weight that the run gave a site. The actual share is the site's part of the summed weight of all gradients; it is lower"
-                    + " than planned if the site was away. Async mode brings the sites' gradients to a common scale and clips them; the share after"
+                    + " than planned if the site was away. Async mode raises a site's small gradients and clips its large ones; the share after"
                     + " clipping is the site's part of their summed size. The data set has no masks or style of a site that had"
                     + " withdrawn, had an unresolved copy alarm, or was suspended or revoked when it was published, or that"
                     + " had less than a tenth of its planned share.";
@@ -69,6 +69,10 @@ record DataCard(
     private static final String COMBINED =
             "\n\nWarning: too few patients were fully annotated, so the masks combine the"
                     + " structures of different patients, or show them only in part.";
+    private static final String STYLE_CHECK =
+            " Each site with a denoiser has tested with a small U-Net that its denoiser's images show their masks. Where that U-Net"
+                    + " could not segment the real images either, the site only required a minimum of training, so look at the images.";
+
     private static final String PROHIBITED =
             """
             - Diagnosis, treatment, or any decision about a person.
@@ -105,6 +109,7 @@ record DataCard(
                 + " against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
                 + origin.initialWeights().map(DataCard::initialWeights).orElse("")
+                + (origin.denoisers() > 0 && !run.draft().unchecked() ? STYLE_CHECK : "")
                 + origin.styleWarnings(run).stream()
                         .map(warning -> "\n\n" + warning)
                         .collect(Collectors.joining());

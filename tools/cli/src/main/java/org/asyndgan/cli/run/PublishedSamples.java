@@ -40,8 +40,8 @@ public final class PublishedSamples {
             if (e instanceof CodedException coded && coded.code() == ErrorCode.BROKER_REFUSES) {
                 throw new CodedException(
                         ErrorCode.BROKER_REFUSES,
-                        "A site's kit cannot read the data set: the centre reads it with the trainer's kit, and hands it out. "
-                                + e.getMessage().replace(" (" + coded.code() + ")", ""),
+                        e.getMessage().replace(" (" + coded.code() + ")", "")
+                                + " If this is a site's kit, ask the centre for the data set, which only the trainer's kit can read.",
                         e);
             }
             throw e;
