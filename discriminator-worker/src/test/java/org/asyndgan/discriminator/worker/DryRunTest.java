@@ -32,7 +32,7 @@ class DryRunTest {
 
     @Test
     void listsOptionalDisclosures() {
-        String summary = run(Map.of("asyndgan.site.send-real-scores", true));
+        String summary = run(Map.of("asyndgan.site.send-real-scores", true, "asyndgan.site.withhold-denoiser", true));
 
         assertThat(summary)
                 .contains("; manifest.csv does not name a patient for each.")
@@ -85,7 +85,7 @@ class DryRunTest {
 
     @Test
     void repeatsTheIdsAndBeginsNoRun() throws IOException {
-        run(Map.of());
+        run(Map.of("asyndgan.site.withhold-denoiser", true));
         List<String> first = files("leaves/masks");
         Files.move(folder.resolve("leaves"), folder.resolve("first"));
         run(Map.of());

@@ -52,6 +52,7 @@ import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -263,6 +264,7 @@ class DraftSimulation {
 
     @ParameterizedTest
     @CsvSource({"5, ASYNC", "5, SYNC", "12, SYNC", "14, ASYNC", "18, ASYNC"})
+    @Tag("long")
     void waitsWhileTheOnlySiteWithADenoiserHasWithdrawn(int step, FoldMode mode) {
         run = run.with("mode", mode);
         dark.hasDenoiser = false;
@@ -284,6 +286,7 @@ class DraftSimulation {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 12, 14})
+    @Tag("long")
     void waitsAfterTheOnlySiteWithADenoiserIsErased(int step) {
         dark.hasDenoiser = false;
         start(bright, dark);
@@ -327,6 +330,7 @@ class DraftSimulation {
     /** The steps are before the first one, in the draft, at its end, in the refiner's stage, and the last. */
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 12, 14, 18})
+    @Tag("long")
     void continuesWithoutAnErasedSiteThatKeepsSendingAndRecoversTheSameWeights(int step) {
         dark.mask = LabelMap.generate(SIDE, SIDE, 2, p -> p % 2);
         start(bright, dark);
@@ -436,6 +440,7 @@ class DraftSimulation {
     }
 
     @Test
+    @Tag("long")
     void aRefinerThatLeavesItsDraftsStopsAtTheSameStepAfterARestartAndIsNotExported(@TempDir Path folder) {
         run = run.with(Map.of("steps", 400, "learningRate", 0.01, "mode", FoldMode.SYNC));
         bright.pullToGrey = -1;
@@ -454,6 +459,7 @@ class DraftSimulation {
     }
 
     @Test
+    @Tag("long")
     void tenSitesWithManyOpenBatchesTakeTurnsAtALowerLearningRate() {
         run = run.with(Map.of("steps", 200, "draft.steps", 20, "draft.width", 2, "maxStaleness", 90));
         start(IntStream.range(0, 10).mapToObj(i -> new Site("site-" + i, 0.5)).toArray(Site[]::new));

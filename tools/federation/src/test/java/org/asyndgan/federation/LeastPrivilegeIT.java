@@ -89,6 +89,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Site mercy is the attacker, and its name is a prefix of the other site's.
  */
+@Tag("long")
 class LeastPrivilegeIT {
 
     private static final SiteId MERCY = new SiteId("mercy");
@@ -174,7 +175,6 @@ class LeastPrivilegeIT {
     }
 
     @Test
-    @Tag("long")
     void theSameKitsWorkInEveryRun() {
         for (RunSettings run : List.of(RUN, SECOND)) {
             try (RunCatalog catalog = new RunCatalog(link("mercy"));
@@ -258,7 +258,6 @@ class LeastPrivilegeIT {
     }
 
     @Test
-    @Tag("long")
     void aSiteThatJoinsARunningRunIsHeardByTheGeneratorWithItsNewKit() {
         SiteId late = new SiteId("lariboisiere");
         federation.add(late);
@@ -496,7 +495,6 @@ class LeastPrivilegeIT {
     }
 
     @Test
-    @Tag("long")
     void aRevokedSiteIsOutOfAllRunsUntilItGetsANewKit() {
         SiteAnswer answer = SiteRefusal.ofAll(CHARITE, "is odd");
         try (SiteLink site = new SiteLink(link("charite"), SECOND, CHARITE)) {

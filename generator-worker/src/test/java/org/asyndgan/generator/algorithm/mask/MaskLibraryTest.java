@@ -90,6 +90,7 @@ class MaskLibraryTest {
     }
 
     @Test
+    @Tag("long")
     void holdsFourTimesMoreMasksThanFitItsHeap() throws Exception {
         assertThat(exitCodeWithSmallHeap(20)).isZero();
     }

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Tag("container")
+@Tag("deployment")
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class ComposeStackIT {
 

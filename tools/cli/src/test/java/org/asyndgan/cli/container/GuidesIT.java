@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Tag("container")
+@Tag("deployment")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class GuidesIT {
 
