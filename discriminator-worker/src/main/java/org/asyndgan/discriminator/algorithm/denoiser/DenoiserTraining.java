@@ -205,7 +205,8 @@ public final class DenoiserTraining implements AutoCloseable {
                 + result.map(trained -> " It was trained for " + trained.steps() + " of at most " + maxSteps()
                                 + " steps, and has the weights of step " + trained.keptStep() + ". "
                                 + trained.check().description()
-                                + style.map(own -> " " + own.description()).orElse("") + describe(trained.rare()))
+                                + style.map(own -> " " + own.description(trained.keptStep()))
+                                        .orElse("") + describe(trained.rare()))
                         .orElse("");
     }
 

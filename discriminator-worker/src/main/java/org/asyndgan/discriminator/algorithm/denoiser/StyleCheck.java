@@ -36,8 +36,8 @@ public record StyleCheck(double real, double generated, Mean margin) {
     /** Below this Dice on real slices, the U-Net cannot tell good images from bad ones. */
     private static final double MIN_REAL_DICE = 0.2;
 
-    /** A denoiser that cannot be measured must have had this many steps. */
-    private static final long MIN_UNMEASURED_STEPS = 150;
+    /** A denoiser with fewer steps is often useless, so it fails where the measurement leaves doubt. */
+    private static final long MIN_TRUSTED_STEPS = 150;
 
     private static final int SLICES = 40;
     private static final int STEPS = 120;
@@ -124,22 +124,26 @@ public record StyleCheck(double real, double generated, Mean margin) {
                 .orElse(0);
     }
 
-    /** Whether the ratio of the Dice scores reaches its limit, within the standard error. */
+    /** Whether the ratio of the Dice scores reaches its limit; after enough steps, within the standard error. */
     public boolean passes(long keptStep) {
-        return real < MIN_REAL_DICE ? keptStep >= MIN_UNMEASURED_STEPS : margin.value() + margin.standardError() >= 0;
+        return real < MIN_REAL_DICE ? keptStep >= MIN_TRUSTED_STEPS : generated >= needed(keptStep);
+    }
+
+    private double needed(long keptStep) {
+        return Math.max(0, MIN_RATIO * real - (keptStep >= MIN_TRUSTED_STEPS ? margin.standardError() : 0));
     }
 
     /** A sentence for the site's own staff. The numbers must not leave the site. */
-    public String description() {
+    public String description(long keptStep) {
         if (real < MIN_REAL_DICE) {
             return "Its images could not be measured, because a small U-Net cannot segment the real ones either. It is then used only after "
-                    + MIN_UNMEASURED_STEPS + " steps or more; look at the images yourself.";
+                    + MIN_TRUSTED_STEPS + " steps or more; look at the images yourself.";
         }
         return String.format(
                 Locale.ROOT,
                 "A small U-Net has a Dice of %.2f on real slices, and of %.2f on generated ones (at least %.2f needed).",
                 real,
                 generated,
-                Math.max(0, MIN_RATIO * real - margin.standardError()));
+                needed(keptStep));
     }
 }

@@ -260,7 +260,17 @@ class DenoiserTrainingTest {
 
         assertThat(unmeasured.passes(100)).isFalse();
         assertThat(unmeasured.passes(150)).isTrue();
-        assertThat(unmeasured.description()).contains("could not be measured");
+        assertThat(unmeasured.description(100)).contains("could not be measured");
+    }
+
+    @Test
+    void aStyleJustBelowTheLimitPassesOnlyAfterEnoughSteps() {
+        // The limit is 0.8 · 0.65 = 0.52, and the standard error 0.04.
+        var doubtful = new StyleCheck(0.65, 0.51, Mean.of(-0.05, 0.03));
+
+        assertThat(doubtful.passes(100)).isFalse();
+        assertThat(doubtful.description(100)).contains("0.52 needed");
+        assertThat(doubtful.passes(150)).isTrue();
     }
 
     @Test
