@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.asyndgan.protocol.RunSettings;
 
 /**
  * One line of a site's audit log. It never names a patient or a patient's file. Fields that do not apply are empty.
@@ -45,6 +46,11 @@ public record AuditEntry(
     public static AuditEntry of(AuditEvent type, String by, String text) {
         return new AuditEntry(
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(), type, by, "", "", text, Map.of(), "");
+    }
+
+    /** An entry that the worker itself makes about a run. */
+    public static AuditEntry ofWorker(RunSettings run, AuditEvent type, String text) {
+        return of(type, WORKER, text).about(run.name(), SiteDecisions.sha256(run));
     }
 
     public AuditEntry about(String runName, String runSha256) {

@@ -7,11 +7,10 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.discriminator.worker.Announcer.Announcement;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.discriminator.worker.Review.Refusal;
 import org.asyndgan.discriminator.worker.RunFacts.Consent;
-import org.asyndgan.discriminator.worker.SiteRuns.Announcement;
-import org.asyndgan.discriminator.worker.SiteRuns.Refusal;
-import org.asyndgan.discriminator.worker.SiteRuns.Review;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
@@ -83,7 +82,7 @@ final class OpenRun {
     private boolean awaitsFiles(SiteHistory history) {
         if (review() instanceof Refusal refusal) {
             boolean wasApproved = history.approvedTerms(sha256).isPresent();
-            return refusal.participation().equals(SiteRuns.DATA_CHANGED)
+            return refusal.participation().equals(Review.DATA_CHANGED)
                     || (wasApproved && refusal.participation().is(ParticipationState.AWAITING_APPROVAL));
         }
         String offered = ApprovedFiles.fileName(review().terms());

@@ -130,7 +130,7 @@ class HostileLogSimulation {
     }
 
     /** One site's life in one run. It plays the worker's loop, and keeps its own model of the staff's consent. */
-    private final class History implements SiteRuns.Site, SiteObserver {
+    private final class History implements ReviewedRuns.Reviewer, Announcer.Manifests, SiteObserver {
 
         private final SplittableRandom random;
         private final Path state;
@@ -240,6 +240,7 @@ class HostileLogSimulation {
             loop = Optional.empty();
             runs = new SiteRuns(
                     this,
+                    this,
                     openDecisions(),
                     Approval.MANUAL,
                     Optional.empty(),
@@ -317,8 +318,8 @@ class HostileLogSimulation {
         }
 
         @Override
-        public SiteRuns.Review review(RunSettings run) {
-            return new SiteRuns.Offer("2 masks", Map.of(SiteRuns.DATA_FINGERPRINT, "data"), List.of());
+        public Review review(RunSettings run) {
+            return new Review.Offer("2 masks", Map.of(Review.DATA_FINGERPRINT, "data"), List.of());
         }
 
         @Override
@@ -327,7 +328,7 @@ class HostileLogSimulation {
         }
 
         @Override
-        public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+        public boolean publish(RunSettings run, Announcer.Announcement announcement, boolean onlyIfFirst) {
             assertThat(announcement.participation()).isNotEqualTo(Participation.JOINED);
             return true;
         }

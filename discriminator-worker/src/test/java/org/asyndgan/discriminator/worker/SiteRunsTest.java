@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Decisions are made through another {@link AuditLog} on the same file, as the command makes them. */
-class SiteRunsTest implements SiteRuns.Site {
+class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     private static final RunSettings OLD = RunSettings.DEFAULT.with("name", "old");
     private static final RunSettings NEW = OLD.with(Map.of("name", "new", "steps", 20));
@@ -333,7 +333,7 @@ class SiteRunsTest implements SiteRuns.Site {
 
         person().decline("old", "Ada", "");
         runs.select(List.of(OLD));
-        new SiteRuns(this, person(), Approval.MANUAL, Optional.of("new"), new WorkerHealth(), clock)
+        new SiteRuns(this, this, person(), Approval.MANUAL, Optional.of("new"), new WorkerHealth(), clock)
                 .select(List.of(OLD));
 
         assertThat(published).hasSize(2).containsOnly("old " + RunFacts.DECLINED_BY_PERSON);
@@ -367,7 +367,7 @@ class SiteRunsTest implements SiteRuns.Site {
         SiteRuns runs = joined(OLD);
 
         decide(AuditEvent.PAUSED);
-        terms = Map.of(SiteRuns.DATA_FINGERPRINT, "other");
+        terms = Map.of(Review.DATA_FINGERPRINT, "other");
         decide(AuditEvent.RESUMED);
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
@@ -386,7 +386,7 @@ class SiteRunsTest implements SiteRuns.Site {
         now = now.plusSeconds(61);
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        assertThat(runs.target()).isEqualTo(SiteRuns.DATA_CHANGED);
+        assertThat(runs.target()).isEqualTo(Review.DATA_CHANGED);
         runs.changing(OLD, runs.target());
         runs.deactivate();
         assertThat(runs.activate(runs.select(List.of(OLD)).orElseThrow())).isFalse();
@@ -628,7 +628,7 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     private SiteRuns start(Approval approval) {
-        return new SiteRuns(this, person(), approval, Optional.empty(), new WorkerHealth(), clock);
+        return new SiteRuns(this, this, person(), approval, Optional.empty(), new WorkerHealth(), clock);
     }
 
     private void approve(RunSettings run) {
@@ -650,18 +650,18 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Override
-    public SiteRuns.Review review(RunSettings run) {
+    public Review review(RunSettings run) {
         reviews++;
         duringReview.run();
         if (hasChangedFiles) {
-            return new SiteRuns.Refusal(SiteRuns.DATA_CHANGED, "Restore them.");
+            return new Review.Refusal(Review.DATA_CHANGED, "Restore them.");
         }
         if (isUnreadable) {
-            return new SiteRuns.Refusal(new Participation(ParticipationState.LEFT, ""), "No data.");
+            return new Review.Refusal(new Participation(ParticipationState.LEFT, ""), "No data.");
         }
         return run.equals(misfit)
-                ? new SiteRuns.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
-                : new SiteRuns.Offer("8 masks", terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));
+                ? new Review.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
+                : new Review.Offer("8 masks", terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));
     }
 
     @Override
@@ -670,7 +670,7 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Override
-    public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+    public boolean publish(RunSettings run, Announcer.Announcement announcement, boolean onlyIfFirst) {
         if (rejectsManifests) {
             return false;
         }

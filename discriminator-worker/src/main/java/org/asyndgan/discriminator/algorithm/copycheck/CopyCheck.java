@@ -31,7 +31,7 @@ import org.asyndgan.protocol.SyntheticBatch;
  * <p>For a draft batch, the denoiser's answers are compared with the whole real images at the draft's size. Only single
  * copies count there, because an honest centre sends the same mask once per noise level.
  *
- * <p>See docs/privacy.md for the check's limits and its measured error rates.
+ * <p>See docs/privacy.md for the check's limits, and docs/experiments.md for its error rates.
  *
  * <p>Deterministic. Not thread-safe.
  */

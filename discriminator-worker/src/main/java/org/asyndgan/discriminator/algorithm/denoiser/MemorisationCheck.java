@@ -7,7 +7,7 @@ import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
  * The result of a site's crossover {@link ReconstructionAttack} on its own denoiser.
  *
  * <p>Each patient is reconstructed by the half that has seen them and by the half that has not, so differences between
- * patients cancel. The centre gets only the mean of the halves, whose gap is smaller (docs/privacy.md).
+ * patients cancel. The centre gets only the mean of the halves, whose gap is smaller (docs/experiments.md).
  *
  * @param gap how much higher the correlation is by the half that has seen a patient
  * @param errorRatio how many times larger the error is by the other half. The gap is weak where all patients look alike

@@ -1,0 +1,130 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.asyndgan.protocol.ParticipationState.AWAITING_APPROVAL;
+import static org.asyndgan.protocol.ParticipationState.DECLINED;
+import static org.asyndgan.protocol.ParticipationState.JOINED;
+import static org.asyndgan.protocol.ParticipationState.LEFT;
+import static org.asyndgan.protocol.ParticipationState.PAUSED;
+import static org.asyndgan.protocol.ParticipationState.TRAINING;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.discriminator.worker.Review.Refusal;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.runtime.telemetry.WorkerHealth;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the centre, the audit log and the health endpoint about the site's state in each run. Not thread-safe. */
+final class Announcer {
+
+    /** Maximum number of other runs to which a worker with a named run replies. */
+    private static final int MAX_OTHER_RUNS = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
+
+    private final Manifests manifests;
+    private final AuditLog log;
+    private final WorkerHealth health;
+
+    /** The replies to runs that this worker does not serve, by name. They outlive their runs, so that the limit holds. */
+    private final Map<String, Participation> otherRuns = new HashMap<>();
+
+    Announcer(Manifests manifests, AuditLog log, WorkerHealth health) {
+        this.manifests = manifests;
+        this.log = log;
+        this.health = health;
+    }
+
+    void announce(OpenRun run, Participation state) {
+        var next = new Announcement(state, log.history().hasCopyAlarm());
+        if (!run.announced().equals(Optional.of(next))) {
+            // The audit log gets one entry for the training, without its progress.
+            recordState(run, state.is(TRAINING) ? new Participation(TRAINING, "") : state);
+            if (publish(run.settings(), next, false)) {
+                run.markAnnounced(next);
+            }
+        }
+    }
+
+    /** Only a decline follows an earlier manifest, because any manifest fences another worker that serves this run. */
+    void replyToOtherRun(RunSettings run) {
+        SiteHistory history = log.history();
+        boolean isDeclined = history.isDeclined(run.name(), SiteDecisions.sha256(run));
+        Participation state = isDeclined
+                ? RunFacts.DECLINED_BY_PERSON
+                : new Participation(LEFT, "the site's worker was started for another run");
+        if (!state.equals(otherRuns.get(run.name())) && (isDeclined || otherRuns.size() < MAX_OTHER_RUNS)) {
+            if (publish(run, new Announcement(state, history.hasCopyAlarm()), !isDeclined)) {
+                otherRuns.put(run.name(), state);
+            }
+        }
+    }
+
+    /** Returns false if the manifest must be sent again: it was rejected, and the centre has data of this site. */
+    private boolean publish(RunSettings run, Announcement announcement, boolean onlyIfFirst) {
+        return manifests.publish(run, announcement, onlyIfFirst)
+                || log.history().sharedData(SiteDecisions.sha256(run)).isEmpty();
+    }
+
+    void recordState(OpenRun run, Participation state) {
+        String name = run.settings().name();
+        if (!log.history().state(name).equals(state.toString())) {
+            log.tryAppend(AuditEntry.ofWorker(run.settings(), AuditEvent.STATE, state.toString()));
+        }
+        String text = state.toString();
+        if (run.review() instanceof Refusal refusal && !refusal.message().equals(state.reason())) {
+            text += "; " + refusal.message();
+        } else if (state.is(AWAITING_APPROVAL)) {
+            text += "; decide with `asyndgan runs show " + name + "` or on the site's page";
+        }
+        boolean needsAttention = state.is(LEFT) ? run.isTemporarilyRefused() : !state.is(JOINED) && !state.is(TRAINING);
+        (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
+        health.problem("run " + name, needsAttention ? "run " + name + ": " + text : "");
+    }
+
+    /** The site's topics of manifests. */
+    interface Manifests {
+
+        /** Whether the site's latest manifest on the brokers says that a person has declined the run. */
+        boolean hasPublishedDecline(RunSettings run);
+
+        /**
+         * Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one.
+         *
+         * @return false if the brokers or the registry have rejected it
+         */
+        boolean publish(RunSettings run, Announcement announcement, boolean onlyIfFirst);
+    }
+
+    /** The content of a state-only manifest. */
+    record Announcement(Participation participation, boolean hasCopyAlarm) {
+
+        /**
+         * Replaces the worker's own decline by a pause, for a site whose masks the centre has. The centre would take it
+         * for a withdrawal, and a worker that has lost its state folder does not know that it has joined.
+         */
+        Announcement ofMember() {
+            return participation.is(DECLINED) && !participation.equals(RunFacts.DECLINED_BY_PERSON)
+                    ? new Announcement(new Participation(PAUSED, participation.reason()), hasCopyAlarm)
+                    : this;
+        }
+
+        SiteManifest manifest(SiteId site, String session) {
+            return hasCopyAlarm
+                    ? new SiteManifest(
+                            site, session, participation, 0, 0, CopyCheckStatus.ALARM, /* hasDenoiser= */ false)
+                    : SiteManifest.stateOnly(site, session, participation);
+        }
+    }
+}

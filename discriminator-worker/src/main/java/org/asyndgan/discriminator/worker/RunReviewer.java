@@ -1,0 +1,265 @@
+package org.asyndgan.discriminator.worker;
+
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.FileList;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.RunContext;
+import org.asyndgan.runtime.setting.SettingsLine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks runs against the site's policy, files and memory, and holds the images that it has read for them. Not thread-safe. */
+final class RunReviewer implements ReviewedRuns.Reviewer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunReviewer.class);
+
+    /** Errors that a stray, half-copied or unreadable file can cause in any run. */
+    private static final Set<ErrorCode> FOLDER_FAULTS = EnumSet.of(
+            ErrorCode.DATA_FOLDER_MISSING,
+            ErrorCode.NO_SITES,
+            ErrorCode.NO_IMAGES,
+            ErrorCode.UNPAIRED_FILE,
+            ErrorCode.SIZE_MISMATCH,
+            ErrorCode.IMAGE_UNREADABLE,
+            ErrorCode.TOO_FEW_CASES,
+            ErrorCode.MANIFEST_FILE_MISSING,
+            ErrorCode.MANIFEST_INVALID,
+            ErrorCode.DUPLICATE_CASE,
+            ErrorCode.DATA_WARNINGS,
+            ErrorCode.DATASET_JSON_INVALID,
+            ErrorCode.NIFTI_INVALID,
+            ErrorCode.GRID_MISMATCH,
+            ErrorCode.DICOM_INVALID,
+            ErrorCode.CACHE_UNUSABLE,
+            ErrorCode.STATE_FOLDER_UNUSABLE);
+
+    private final SiteProperties properties;
+    private final SiteDecisions decisions;
+    private final SiteView view;
+    private final byte[] secret;
+    private final String session;
+    private final SitePolicy policy;
+    private final CaseCache cache;
+    private final ApprovedFiles files;
+    /** The result of the latest review. */
+    private Optional<PreparedRun> lastReviewed = Optional.empty();
+
+    /** The run that was opened last; reviews of other runs do not replace it. */
+    private Optional<PreparedRun> lastJoined = Optional.empty();
+
+    /** Heap used by the images of the open run; 0 between runs. */
+    private long heldBytes;
+
+    RunReviewer(
+            SiteProperties properties,
+            SitePolicy policy,
+            SiteDecisions decisions,
+            SiteView view,
+            CaseCache cache,
+            byte[] secret,
+            String session) {
+        this.properties = properties;
+        this.decisions = decisions;
+        this.view = view;
+        this.secret = secret;
+        this.session = session;
+        this.policy = policy;
+        this.cache = cache;
+        this.files = new ApprovedFiles(Path.of(properties.data()), cache, decisions.log());
+    }
+
+    /** Checks the policy first, so that no file is read for a run that violates it. */
+    @Override
+    public Review review(RunSettings run) {
+        try {
+            requireNoEarlierPrivacy(run);
+            policy.check(run);
+            run.requireNetworksFit();
+            return reviewFiles(run);
+        } catch (CodedException | IllegalArgumentException e) {
+            CodedException error = e instanceof CodedException coded
+                    ? coded
+                    : new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
+            Participation participation =
+                    switch (error.code()) {
+                        case PRIVACY_REMOVED -> Participation.failed(error.code());
+                        case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
+                            new Participation(ParticipationState.DECLINED, error.getMessage());
+                        default -> cannotLoad(run, error.code());
+                    };
+            return new Review.Refusal(participation, error.getMessage());
+        }
+    }
+
+    /** An automatic approval would otherwise continue such a run without the protection that was agreed to. */
+    private void requireNoEarlierPrivacy(RunSettings run) {
+        if (decisions.log().history().wasApprovedWithDifferentialPrivacy(run.name())) {
+            throw new CodedException(
+                    ErrorCode.PRIVACY_REMOVED,
+                    "The run was approved with differential privacy, which has been removed, so the site does not"
+                            + " continue it. Decline the run, and read docs/privacy.md before you approve one with another name.");
+        }
+    }
+
+    /** An approved run is reviewed with its approved files. Until the site joins, a change needs only a new approval. */
+    private Review reviewFiles(RunSettings run) {
+        Optional<FileList> approved = files.approvedFor(run);
+        List<String> changes = approved.map(FileList::changes).orElse(List.of());
+        files.recordChanges(run, changes);
+        if (approved.isPresent() && changes.isEmpty()) {
+            return offer(run, approved.get());
+        }
+        if (approved.isEmpty()) {
+            return offer(run, reading(run, files::current));
+        }
+        Optional<Review.Offer> again = sharedData(run).isEmpty()
+                ? Optional.of(offer(run, reading(run, files::current)))
+                : offerAgain(run, approved.get());
+        view.refusedRun(run.name(), "Changes since the approval: " + Listing.some(changes));
+        String changed =
+                "Approved files are missing or have changed; they are listed in " + files.changesFile(run) + ".";
+        if (again.isPresent()) {
+            Review.Offer offer = again.get();
+            String advice = changed + " Restore them, or approve the run again with the files as they are now.\n";
+            return new Review.Offer(advice + offer.message(), offer.terms(), offer.examples());
+        }
+        return new Review.Refusal(
+                Review.DATA_CHANGED,
+                changed + " Restore them, and the site continues within a minute. To withdraw, decline the run.");
+    }
+
+    /** Offers changed files for a new approval if the training images are still those whose masks the centre has. */
+    private Optional<Review.Offer> offerAgain(RunSettings run, FileList approved) {
+        try {
+            return approved.updated()
+                    .filter(list -> list.changes().isEmpty())
+                    .map(list -> offer(run, list))
+                    .filter(offer -> sharedData(run).equals(Optional.of(offer.data())));
+        } catch (CodedException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Review.Offer offer(RunSettings run, FileList list) {
+        // Loading may evict the images that the page shows.
+        if (heldBytes == 0) {
+            view.releaseImages();
+        }
+        SiteImages images = reading(
+                run,
+                () -> SiteImages.read(
+                        properties, SiteImages.checked(properties, () -> files.open(list)), cache, run, heldBytes));
+        PreparedRun prepared = prepare(images);
+        lastReviewed = Optional.of(prepared);
+        SharedMasks masks = prepared.masks();
+        Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
+        terms.put("data.images", Integer.toString(masks.images()));
+        terms.put("data.patients", Long.toString(images.patientCount()));
+        terms.put(Review.DATA_FINGERPRINT, images.dataset().fingerprint());
+        terms.put(ApprovedFiles.TERM, files.save(list));
+        // The ids change with the site's secret, which also determines the crops.
+        terms.put("masks.first-id", masks.ids().get(0));
+        view.clearRefusal(run.name());
+        return new Review.Offer(
+                DryRun.disclosure(
+                                properties,
+                                images,
+                                images.denoiserPlan(properties, masks, secret),
+                                masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), false))
+                        + noteOnAddedFiles(run, list),
+                terms,
+                prepared.examples());
+    }
+
+    private static String noteOnAddedFiles(RunSettings run, FileList list) {
+        int added = list.addedFiles();
+        if (added == 0) {
+            return "";
+        }
+        LOG.info("Ignoring files that were added after the approval run={} files={}", run.name(), added);
+        return "\nThe data folder has gained " + (added == 1 ? "1 file, which is" : added + " files, which are")
+                + " ignored in this run. The next run uses the folder as it is then.";
+    }
+
+    @Override
+    public boolean hasChangedFiles(RunSettings run) {
+        return files.approvedFor(run).filter(list -> !list.changes().isEmpty()).isPresent();
+    }
+
+    /** The fingerprint of the data whose masks the centre has, if the site has joined this run. */
+    Optional<String> sharedData(RunSettings run) {
+        return decisions.log().history().sharedData(SiteDecisions.sha256(run));
+    }
+
+    /** Applies the policy's rules about the data, unless the same run and data have already passed them. */
+    private PreparedRun prepare(SiteImages images) {
+        for (Optional<PreparedRun> known : List.of(lastJoined, lastReviewed)) {
+            if (known.isPresent() && known.get().isValidFor(images)) {
+                return known.get();
+            }
+        }
+        LOG.info(
+                "Preparing the masks run={} images={}",
+                images.run().name(),
+                images.dataset().trainSize());
+        SharedMasks masks = images.shared(properties, secret);
+        policy.check(images, masks, properties.copyCheck());
+        return new PreparedRun(images, masks, properties.copyCheck());
+    }
+
+    /** A fault of the folder or the disk says nothing about the run, so the site waits for its repair. */
+    private Participation cannotLoad(RunSettings run, ErrorCode code) {
+        String reason = "cannot load its data at the moment (" + code + ")";
+        if (sharedData(run).isPresent()) {
+            return new Participation(ParticipationState.LEFT, reason);
+        }
+        return FOLDER_FAULTS.contains(code)
+                ? new Participation(ParticipationState.AWAITING_APPROVAL, reason)
+                : new Participation(
+                        ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
+    }
+
+    /** Shows an error of reading the data on the site's page, and throws it without file names. */
+    private <T> T reading(RunSettings run, Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (RuntimeException e) {
+            view.refusedRun(run.name(), String.valueOf(e.getMessage()));
+            throw SiteImages.withoutFileNames(properties, e);
+        }
+    }
+
+    /** Returns the run that was reviewed last, and pins its images in the cache until the context is closed. */
+    PreparedRun hold(RunContext context) {
+        PreparedRun prepared = lastReviewed.orElseThrow();
+        lastJoined = lastReviewed;
+        cache.pin();
+        heldBytes = prepared.images().heapBytes();
+        context.own((AutoCloseable) () -> {
+            cache.release();
+            heldBytes = 0;
+        });
+        return prepared;
+    }
+
+    void discardImages() {
+        view.releaseImages();
+        cache.discard();
+    }
+}
