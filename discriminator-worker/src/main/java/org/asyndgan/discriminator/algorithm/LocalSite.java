@@ -1,7 +1,6 @@
 package org.asyndgan.discriminator.algorithm;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
@@ -75,7 +74,7 @@ public record LocalSite(
     public static DenoiserPlan denoiserPlan(RunSettings run, SharedMasks masks, byte[] secret) {
         KeyedRandom runRandom = keyedRandomOf(run, masks.site(), secret);
         return new DenoiserPlan(
-                run, masks, new KeyedRandom(secret), runRandom, DenoiserGuard.STANDARD, Optional.empty());
+                run, masks, new KeyedRandom(secret), runRandom, DenoiserGuard.STANDARD, /* isWithheld= */ false);
     }
 
     /** Returns the same site with another plan. Both share their networks, so close only one. */

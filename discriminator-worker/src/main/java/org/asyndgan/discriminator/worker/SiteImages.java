@@ -10,7 +10,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -168,7 +167,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     /** Returns how the site would train its denoiser on these masks. */
     DenoiserPlan denoiserPlan(SiteProperties properties, SharedMasks masks, byte[] secret) {
         DenoiserPlan plan = LocalSite.denoiserPlan(run, masks, secret);
-        return properties.withholdDenoiser() ? plan.excluded(DenoiserVerdict.DECLINED) : plan;
+        return properties.withholdDenoiser() ? plan.withheld() : plan;
     }
 
     /** Returns the number of patients, as {@link SiteDataset#imagesByPatient} counts them. */

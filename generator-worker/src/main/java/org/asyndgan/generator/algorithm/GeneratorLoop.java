@@ -169,7 +169,7 @@ public final class GeneratorLoop {
             maskRefusal = DatasetPlanner.refusalOf(
                     () -> datasets.plan(generator.run().weighting().weigh(images))
                             .warnings()
-                            .forEach(observer::masksDiffer));
+                            .forEach(observer::datasetWarning));
         }
         if (maskRefusal.isPresent() && awaited().isEmpty()) {
             throw maskRefusal.get();
@@ -245,7 +245,7 @@ public final class GeneratorLoop {
         sites.removeIf(site -> !generator.members().get(site).status().allowsUse());
         if (!sites.isEmpty() && checkedSites.add(sites)) {
             DatasetPlanner.refusalOf(() -> datasets.requireSuitable(sites))
-                    .ifPresent(e -> observer.masksDiffer(
+                    .ifPresent(e -> observer.datasetWarning(
                             "Warning: no data set can be published unless the sites change again. " + e.getMessage()));
         }
     }
@@ -403,7 +403,7 @@ public final class GeneratorLoop {
         while (canPublish()) {
             SyntheticDataset dataset = new SyntheticDataset(generator, datasets);
             if (dataset.samples(this::publishUnlessRevised)) {
-                dataset.warnings().forEach(observer::masksDiffer);
+                dataset.warnings().forEach(observer::datasetWarning);
                 published = Optional.of(dataset);
                 return true;
             }

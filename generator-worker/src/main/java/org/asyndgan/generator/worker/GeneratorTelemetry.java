@@ -66,7 +66,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .publishedWithoutText()
             .logEvery(30)
             .health("made {masks} of {count} new masks", "the new masks");
-    private static final EventType MASKS_DIFFER = warn("masksDiffer").published();
+    private static final EventType DATASET_WARNING = warn("datasetWarning").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
@@ -129,6 +129,12 @@ final class GeneratorTelemetry implements GeneratorObserver {
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
         steps.recorded(record, reports, generator);
+        if (record.made().step() < run.draftSteps()) {
+            record.members().stream()
+                    .filter(member -> member.status() == FoldRecord.Status.JOINED && !member.hasDenoiser())
+                    .forEach(member -> datasetWarning("Warning: site " + member.site()
+                            + " has no denoiser, so its masks get another site's style. The site's log says why."));
+        }
         if (!record.folds().isEmpty()) {
             waits.reportPace(record, generator);
         }
@@ -225,10 +231,10 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void masksDiffer(String warning) {
+    public void datasetWarning(String warning) {
         telemetry
-                .event(MASKS_DIFFER)
-                .data(Alerts.of(Alerts.Kind.MASKS_DIFFER, warning))
+                .event(DATASET_WARNING)
+                .data(Alerts.of(Alerts.Kind.DATASET_WARNING, warning))
                 .with("reason", warning)
                 .emit();
     }

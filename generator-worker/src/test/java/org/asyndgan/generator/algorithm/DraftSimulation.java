@@ -151,6 +151,21 @@ class DraftSimulation {
                 .isEqualTo(generator.style(bright.id).draft());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void warnsOfAClassOnlyIfNoDenoiserHasTaughtIt(boolean isTaught) {
+        bright.lesion = Double.NaN;
+        dark.hasDenoiser = isTaught;
+        start(bright, dark);
+
+        runTo(18);
+
+        assertThat(loop.publishSamples()).isTrue();
+        assertThat(log.samples().all().get(0).origin().styleWarnings(run))
+                .filteredOn(warning -> warning.contains("taught class " + run.className(1)))
+                .hasSize(isTaught ? 0 : 1);
+    }
+
     @Test
     void namesTheWayOutBeforeTheMasksArriveIfNoSiteHasADenoiser() {
         for (Site site : List.of(bright, dark)) {

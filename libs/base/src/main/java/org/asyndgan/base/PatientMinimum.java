@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
  * The rule that a published measurement, score or name describes at least five patients.
  *
  * <p>Everything that enters a profile, a run file, an event or a data set asks this class. The section "At least five
- * patients" of docs/privacy.md lists those places, and what the rule does not cover.
+ * patients" of docs/privacy.md lists what the rule does not cover.
  */
 public final class PatientMinimum {
 

@@ -63,8 +63,8 @@ public sealed interface EventData {
             PACE,
             /** Another site limits the run, or none does any longer. */
             BOTTLENECK_CHANGED,
-            /** A caveat about the masks of the data set. */
-            MASKS_DIFFER
+            /** A caveat about the data set. */
+            DATASET_WARNING
         }
     }
 

@@ -66,7 +66,7 @@ public record RunSettings(
         DiscriminatorSettings discriminator,
         SegmentationSettings segmentation) {
 
-    /** The defaults, from the resource {@code defaults.json}; docs/experiments.md shows how they were chosen. */
+    /** The defaults, from the resource {@code defaults.json}. */
     public static final RunSettings DEFAULT = RunJson.defaults();
 
     /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */

@@ -3,6 +3,7 @@ package org.asyndgan.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.mask.MaskComparison;
 
@@ -17,6 +18,7 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
  * @param masks how the new masks compare with the real ones
  * @param denoisers number of sites from whose denoisers the draft was learnt; 0 in a run without a draft
+ * @param unlearntClasses indices of the classes that the masks have, but for which no denoiser has answered
  */
 public record SampleOrigin(
         long seed,
@@ -27,11 +29,13 @@ public record SampleOrigin(
         List<Withdrawal> withdrawals,
         int revision,
         MaskComparison masks,
-        int denoisers) {
+        int denoisers,
+        List<Integer> unlearntClasses) {
 
     public SampleOrigin {
         shares = List.copyOf(shares);
         withdrawals = List.copyOf(withdrawals);
+        unlearntClasses = List.copyOf(unlearntClasses);
         int sites = shares.size();
         if (sites < 1) {
             throw new IllegalArgumentException("Samples come from " + sites + " sites; there must be at least 1");
@@ -59,17 +63,23 @@ public record SampleOrigin(
                 + (denoisers == 1 ? "denoiser of 1 site" : "denoisers of " + denoisers + " sites") + ".";
     }
 
-    /** Warns if no style was checked, and if some sites have none of their own. Only they know why. */
+    /** Warns if no style was checked, if some sites have none of their own, and of classes that the draft lacks. */
     public List<String> styleWarnings(RunSettings run) {
         List<String> warnings = new ArrayList<>();
         if (denoisers == 0 || run.draft().unchecked()) {
             warnings.add("Warning: no site has checked that the images of this run show their masks.");
         }
         if (denoisers > 0 && denoisers < sites()) {
-            warnings.add("Warning: the data set has the styles of only " + denoisers + " of the " + sites()
+            warnings.add("Warning: the draft has learnt the styles of only " + denoisers + " of the " + sites()
                     + " sites. The others gave no denoiser, for example because its images did not show their masks."
                     + " Their masks got another site's style, so the data set may suit them less.");
         }
+        IntStream.range(0, run.classes())
+                .filter(unlearntClasses::contains)
+                .forEach(
+                        k -> warnings.add(
+                                "Warning: no denoiser has taught class " + run.className(k)
+                                        + ", so the images may not show it where the masks do. Do not rely on this data set for that class."));
         return warnings;
     }
 

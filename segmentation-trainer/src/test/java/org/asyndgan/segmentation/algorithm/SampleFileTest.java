@@ -89,7 +89,8 @@ class SampleFileTest {
                         List.of(),
                         0,
                         MaskComparison.NONE,
-                        /* denoisers= */ 0),
+                        /* denoisers= */ 0,
+                        List.of()),
                 FieldOfView.whole(2, 2));
     }
 }

@@ -359,7 +359,8 @@ class SegmenterTaskTest implements SampleInbox {
                         List.of(),
                         revision,
                         MaskComparison.NONE,
-                        /* denoisers= */ 0),
+                        /* denoisers= */ 0,
+                        List.of()),
                 FieldOfView.whole(SIDE, SIDE));
     }
 

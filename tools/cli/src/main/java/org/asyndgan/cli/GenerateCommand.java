@@ -97,6 +97,7 @@ public final class GenerateCommand implements Runnable {
         try (Screen screen = Screen.open();
                 CaseRenderer renderer = CaseRenderer.open(run, file.schedule(), file.weights());
                 SampleFile samples = new SampleFile(folder.path().getParent(), run)) {
+            file.origin().styleWarnings(run).forEach(screen::note);
             screen.stage("Preparing the masks, with seed " + seed);
             Optional<MaskFolder> own = masks.map(
                     path -> new MaskFolder(path, labels.mapping(), run.image().sliceSpacing()));

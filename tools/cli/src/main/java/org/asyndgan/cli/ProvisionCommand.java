@@ -124,13 +124,13 @@ public final class ProvisionCommand implements Runnable {
                 .composeFile()
                 .map(file -> "Next: build the image (docs/deploy.md). Then start the servers and create the users with"
                         + " docker compose --project-directory " + file.getParent() + " up --detach"
-                        + System.lineSeparator() + "Without Docker, follow that section of docs/deploy.md instead.")
-                .orElse("Next: start the brokers and the registry proxy (docs/deploy.md), then run"
+                        + System.lineSeparator() + "Without Docker, follow that section of docs/hosting.md instead.")
+                .orElse("Next: start the brokers and the registry proxy (docs/hosting.md), then run"
                         + " ./asyndgan provision --out " + out));
     }
 
     private void printHelmCommands(String site) {
-        print("On Kubernetes (docs/deploy.md), a site such as " + site + " starts from its kit with:");
+        print("On Kubernetes (docs/hosting.md), a site such as " + site + " starts from its kit with:");
         print("  kubectl create secret generic " + site + "-kit --from-file=" + site);
         print("  helm install " + site + " infra/helm/asyndgan --set image=IMAGE,data.claim=CLAIM");
         print("A site joins a run only after its staff have approved it (docs/hospital.md).");

@@ -88,7 +88,7 @@ public final class RunFlags {
             paramLabel = "NAME",
             description =
                     "Sizes of the networks and lengths of the stages: quick (the demo's), default, large (for a GPU),"
-                            + " or paper (the paper's method, without a draft). docs/tutorial.md lists them and their variants.")
+                            + " or paper (the paper's method, without a draft). docs/tutorial.md lists them.")
     private String preset;
 
     /** Creates flags for all settings except the paths in {@code withoutFlag} and {@link #ONLY_IN_RUN_FILE}. */

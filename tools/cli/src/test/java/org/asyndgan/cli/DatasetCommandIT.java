@@ -104,7 +104,8 @@ class DatasetCommandIT {
                                 List.of(),
                                 0,
                                 MaskComparison.NONE,
-                                /* denoisers= */ 0),
+                                /* denoisers= */ 0,
+                                List.of()),
                         FieldOfView.whole(8, 8)))
                 .toList();
     }

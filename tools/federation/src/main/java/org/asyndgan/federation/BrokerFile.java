@@ -21,7 +21,7 @@ final class BrokerFile {
     static void write(Path folder, Kit kit) {
         Secrets.write(
                 folder.resolve(NAME),
-                "Shared by all brokers. Add the listeners of each; see docs/deploy.md.",
+                "Shared by all brokers. Add the listeners of each; see docs/hosting.md.",
                 shared(kit));
     }
 

@@ -16,7 +16,7 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param siteRandom divides the patients into halves; the same in all runs
  * @param runRandom determines the initial weights, the samples and the noise
- * @param exclusion a reason of the site's own not to train a denoiser
+ * @param isWithheld whether the site has chosen to train no denoiser
  */
 public record DenoiserPlan(
         RunSettings run,
@@ -24,7 +24,7 @@ public record DenoiserPlan(
         KeyedRandom siteRandom,
         KeyedRandom runRandom,
         DenoiserGuard guard,
-        Optional<DenoiserVerdict> exclusion) {
+        boolean isWithheld) {
 
     /** A site's denoiser is never wider, whatever the run asks for: the guard needs a network that memorises slowly. */
     public static final int MAX_WIDTH = 64;
@@ -34,12 +34,12 @@ public record DenoiserPlan(
 
     /** Returns the plan with another guard, for experiments. */
     public DenoiserPlan with(DenoiserGuard other) {
-        return new DenoiserPlan(run, masks, siteRandom, runRandom, other, exclusion);
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, other, isWithheld);
     }
 
-    /** Returns the plan of a site that trains no denoiser. An earlier reason takes precedence. */
-    public DenoiserPlan excluded(DenoiserVerdict reason) {
-        return new DenoiserPlan(run, masks, siteRandom, runRandom, guard, exclusion.or(() -> Optional.of(reason)));
+    /** Returns the plan of a site that trains no denoiser. */
+    public DenoiserPlan withheld() {
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, guard, true);
     }
 
     /** Why the site trains no denoiser; empty if it trains one. */
@@ -47,10 +47,13 @@ public record DenoiserPlan(
         if (run.denoiserSteps() == 0) {
             return Optional.of(DenoiserVerdict.NO_DRAFT);
         }
-        if (exclusion.isEmpty() && masks.imagesByPatient().size() < guard.minPatients()) {
+        if (isWithheld) {
+            return Optional.of(DenoiserVerdict.DECLINED);
+        }
+        if (masks.imagesByPatient().size() < guard.minPatients()) {
             return Optional.of(DenoiserVerdict.TOO_FEW_PATIENTS);
         }
-        return exclusion;
+        return Optional.empty();
     }
 
     /** Reads all images at the draft's size. */

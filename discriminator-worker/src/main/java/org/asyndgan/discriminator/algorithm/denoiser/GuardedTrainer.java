@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
@@ -81,7 +82,8 @@ final class GuardedTrainer implements AutoCloseable {
     /** Whether the halves' images are too alike to reveal memorisation. */
     boolean areHalvesAlike() {
         CopyFinder aligned = plan.masks().isCropped() ? CopyFinder.forCentres(plan.run(), plan.masks()) : copies;
-        return aligned.shareResemblingOthers(split.masksOf(0)) > MAX_RESEMBLING;
+        return IntStream.range(0, PatientSplit.HALVES)
+                .anyMatch(half -> aligned.shareResemblingOthers(split.masksOf(half)) > MAX_RESEMBLING);
     }
 
     /** Takes one optimiser step in each half, and returns their mean loss. */

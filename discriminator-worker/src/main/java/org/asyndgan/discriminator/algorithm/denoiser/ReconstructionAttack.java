@@ -90,11 +90,25 @@ public final class ReconstructionAttack {
 
     /** Chooses about {@code count} slices, equally many of each patient, given their mask ids. Rare classes are unknown in them. */
     static List<List<DraftSlice>> targets(RunSettings run, DraftSlices slices, List<List<String>> patients, int count) {
-        return EvenlySpaced.of(patients, MAX_PATIENTS).stream()
+        return attackedPatients(patients).stream()
                 .map(ids -> targets(run, slices.real(ids), (count - 1) / patients.size() + 1).stream()
                         .map(slice -> slice.with(slices.rare().hiddenInMask(slice.sample())))
                         .toList())
                 .toList();
+    }
+
+    /** If there are too many, half of the chosen patients are those with most masks, on whom the denoiser trains most. */
+    static List<List<String>> attackedPatients(List<List<String>> patients) {
+        if (patients.size() <= MAX_PATIENTS) {
+            return patients;
+        }
+        List<List<String>> sorted = patients.stream()
+                .sorted(Comparator.comparingInt(masks -> -masks.size()))
+                .toList();
+        int largest = MAX_PATIENTS / 2;
+        return LazyList.concat(List.of(
+                sorted.subList(0, largest),
+                EvenlySpaced.of(sorted.subList(largest, sorted.size()), MAX_PATIENTS - largest)));
     }
 
     private static List<Reconstruction> reconstruct(SliceDenoiser denoiser, List<DraftSlice> targets) {

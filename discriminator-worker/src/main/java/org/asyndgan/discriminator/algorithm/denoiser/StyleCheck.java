@@ -136,7 +136,8 @@ public record StyleCheck(double real, double generated, Mean margin) {
     /** A sentence for the site's own staff. The numbers must not leave the site. */
     public String description(long keptStep) {
         if (real < MIN_REAL_DICE) {
-            return "Its images could not be measured, because a small U-Net cannot segment the real ones either. It is then used only after "
+            return "Its images could not be measured, because the site has no suitable labelled slices, or a small U-Net cannot"
+                    + " segment the real ones either. It is then used only after "
                     + MIN_TRUSTED_STEPS + " steps or more; look at the images yourself.";
         }
         return String.format(

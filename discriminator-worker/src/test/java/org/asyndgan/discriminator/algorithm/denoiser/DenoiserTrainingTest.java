@@ -9,6 +9,7 @@ import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.plan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -261,6 +262,15 @@ class DenoiserTrainingTest {
         assertThat(unmeasured.passes(100)).isFalse();
         assertThat(unmeasured.passes(150)).isTrue();
         assertThat(unmeasured.description(100)).contains("could not be measured");
+    }
+
+    @Test
+    void aLargeSiteAlwaysAttacksThePatientWithMostImages() {
+        List<List<String>> patients = new ArrayList<>(Collections.nCopies(300, List.of("picture")));
+        List<String> video = Collections.nCopies(500, "frame");
+        patients.add(video);
+
+        assertThat(ReconstructionAttack.attackedPatients(patients)).hasSize(64).contains(video);
     }
 
     @Test

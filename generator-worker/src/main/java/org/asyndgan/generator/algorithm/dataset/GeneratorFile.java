@@ -109,6 +109,7 @@ public record GeneratorFile(
                         origin.initialWeights().orElse(null),
                         origin.withdrawals(),
                         origin.denoisers(),
+                        origin.unlearntClasses(),
                         organs,
                         limits.orElse(null))));
         for (int i = 0; i < examples.size(); i++) {
@@ -162,6 +163,7 @@ public record GeneratorFile(
             WeightsOrigin initialWeightsOrNull,
             List<Withdrawal> withdrawals,
             int denoisers,
+            List<Integer> unlearntClasses,
             List<Integer> organs,
             MaskLimits limitsOrNull) {
 
@@ -175,7 +177,8 @@ public record GeneratorFile(
                     withdrawals,
                     0,
                     MaskComparison.NONE,
-                    denoisers);
+                    denoisers,
+                    unlearntClasses);
         }
     }
 }

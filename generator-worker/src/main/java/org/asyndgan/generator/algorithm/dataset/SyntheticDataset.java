@@ -106,9 +106,8 @@ public final class SyntheticDataset {
                         .sum();
             }
         }
-        RunSettings ofNetworks = generator.renderer().run();
         return new GeneratorFile(
-                plan.hasVolumes() ? ofNetworks : ofNetworks.with("image.sliceSpacing", 0.0),
+                plan.hasVolumes() ? run : run.with("image.sliceSpacing", 0.0),
                 generator.averagedWeights(),
                 generator.renderer().schedule(),
                 generator.version(),
@@ -138,7 +137,16 @@ public final class SyntheticDataset {
                 withdrawals(),
                 generator.state().revision(),
                 plan.comparison(),
-                generator.state().denoisers(run.weighting()));
+                generator.state().denoisers(run.weighting()),
+                unlearntClasses());
+    }
+
+    private List<Integer> unlearntClasses() {
+        Set<SiteId> learnt = generator.state().learnt(run.weighting()).keySet();
+        return IntStream.range(run.classLayout().firstLabelled(), run.classes())
+                .filter(k -> isShown(k, learnt) && generator.isMissingFromDraft(k))
+                .boxed()
+                .toList();
     }
 
     private List<Withdrawal> withdrawals() {

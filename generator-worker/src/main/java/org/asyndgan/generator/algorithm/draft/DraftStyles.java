@@ -53,6 +53,10 @@ public record DraftStyles(
                 hasContext.test(site));
     }
 
+    public boolean hasAnswersFor(int classIndex, Set<SiteId> among) {
+        return pooled(among).classCounts()[classIndex] > 0;
+    }
+
     IntensitySums pooled(Set<SiteId> among) {
         return sites.stream()
                 .filter(among::contains)

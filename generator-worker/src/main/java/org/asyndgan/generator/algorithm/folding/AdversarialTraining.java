@@ -40,7 +40,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  *
  * <p>G generates an image ŷ = G(x) from a segmentation mask x, and from its draft if the run has one. Site j has a loss
  * L_j that measures how much ŷ differs from its real images, and sends the per-pixel gradient ∂L_j/∂ŷ. G minimises Σ_j
- * π_j E[L_j(G(x))] (docs/how-it-works.md) by backpropagating these gradients to its weights and taking an optimiser step.
+ * π_j E[L_j(G(x))] by backpropagating these gradients to its weights and taking an optimiser step.
  *
  * <p>A gradient is valid only for the forward pass that generated its image. G therefore keeps the weights of all open
  * batches, backpropagates through those, and applies the sum to the current weights (delayed gradient descent). Not

@@ -272,6 +272,13 @@ public final class CentralGenerator implements AutoCloseable {
                 .orElse(DraftStyle.NONE);
     }
 
+    /** Whether the run has a draft, but none of the denoisers that it has learnt from has answered for a class. */
+    public boolean isMissingFromDraft(int classIndex) {
+        Set<SiteId> learnt = state.learntByDraft(run.weighting());
+        return drafts.filter(own -> !own.training.styles().hasAnswersFor(classIndex, learnt))
+                .isPresent();
+    }
+
     public RunSettings run() {
         return run;
     }

@@ -42,6 +42,6 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
     /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
 
-    /** Called for each caveat about the masks of the data set, before the training, when the sites change, and after publishing. */
-    default void masksDiffer(String warning) {}
+    /** Called for each caveat about the data set, before the training, when the sites change, and after publishing. */
+    default void datasetWarning(String warning) {}
 }

@@ -107,7 +107,8 @@ class SyntheticDatasetTest {
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
-                        /* denoisers= */ 0));
+                        /* denoisers= */ 0,
+                        List.of()));
     }
 
     @Test
@@ -125,7 +126,8 @@ class SyntheticDatasetTest {
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
-                        /* denoisers= */ 0));
+                        /* denoisers= */ 0,
+                        List.of()));
 
         memberChanges.add(new FoldRecord.MemberChange(
                 NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, 1, /* hasDenoiser= */ false));
@@ -139,7 +141,8 @@ class SyntheticDatasetTest {
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
-                        /* denoisers= */ 0));
+                        /* denoisers= */ 0,
+                        List.of()));
     }
 
     @Test

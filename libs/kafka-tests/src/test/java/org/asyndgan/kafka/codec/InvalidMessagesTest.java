@@ -170,6 +170,7 @@ class InvalidMessagesTest {
                         1L,
                         List.of(new ShareField(1.0, 1.0, 1.0, 1.0)),
                         0,
+                        List.of(),
                         0,
                         0,
                         null,

@@ -375,7 +375,8 @@ class RoundTripIT {
                                                 true,
                                                 1.07)),
                                         true),
-                                /* denoisers= */ 0),
+                                /* denoisers= */ 0,
+                                List.of(1)),
                         FieldOfView.whole(labels.height(), labels.width())));
     }
 

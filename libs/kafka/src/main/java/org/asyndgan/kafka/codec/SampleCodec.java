@@ -31,6 +31,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 origin.seed(),
                 origin.shares().stream().map(Fields::encode).toList(),
                 origin.denoisers(),
+                origin.unlearntClasses(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
                 origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null),
@@ -87,7 +88,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 (int) Fields.atLeast(0, "revision", message.getRevision()),
                 new MaskComparison(
                         message.getMasks().stream().map(this::decodeRow).toList(), message.getCombinedMasks()),
-                message.getDenoisers());
+                message.getDenoisers(),
+                message.getUnlearntClasses());
         return new SyntheticSample(
                 Fields.decode(message.getGeneratedBy()),
                 Fields.name("sample id", message.getId()),

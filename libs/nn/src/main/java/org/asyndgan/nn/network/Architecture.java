@@ -5,7 +5,7 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.layer.BatchShape;
 
-/** A network's definition with its hyperparameters, for all engines. See docs/architecture.md. */
+/** A network's definition with its hyperparameters, for all engines. See CONTRIBUTING.md. */
 public interface Architecture {
 
     /** Declares the inputs, computes symbolically with them, and declares the outputs. */

@@ -102,7 +102,8 @@ public final class DenoiserAttacks {
                         Math.max(2, plan.architecture().width() / 2),
                         "draft.siteSteps",
                         Math.min(REFERENCE_STEPS, plan.run().denoiserSteps())));
-        return new DenoiserPlan(run, plan.masks(), plan.siteRandom(), plan.runRandom(), plan.guard(), plan.exclusion());
+        return new DenoiserPlan(
+                run, plan.masks(), plan.siteRandom(), plan.runRandom(), plan.guard(), plan.isWithheld());
     }
 
     private static Observed observe(

@@ -30,7 +30,7 @@ public final class TrainingWatch {
     private final Map<SiteId, NavigableMap<Long, SiteStep>> steps = new HashMap<>();
     private final Map<SiteId, SiteStatus> statuses = new HashMap<>();
     private final Map<Class<?>, EventData> latest = new HashMap<>();
-    private final Set<String> maskWarnings = new LinkedHashSet<>();
+    private final Set<String> datasetWarnings = new LinkedHashSet<>();
     private final NavigableMap<Long, Drafted> drafts = new TreeMap<>();
     private final Map<SiteId, Long> denoiserSteps = new TreeMap<>();
     private long step;
@@ -48,8 +48,8 @@ public final class TrainingWatch {
                 || data instanceof Published) {
             step = Math.max(step, event.step());
         }
-        if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.MASKS_DIFFER) {
-            maskWarnings.addAll(alerts.messages());
+        if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.DATASET_WARNING) {
+            datasetWarnings.addAll(alerts.messages());
         } else if (data instanceof SiteChanged change) {
             Participation now = change.participation();
             if (now.is(ParticipationState.TRAINING)) {
@@ -89,8 +89,8 @@ public final class TrainingWatch {
     }
 
     /** The generator's warnings that new masks differ from the real ones. */
-    public List<String> maskWarnings() {
-        return List.copyOf(maskWarnings);
+    public List<String> datasetWarnings() {
+        return List.copyOf(datasetWarnings);
     }
 
     /** The step of each site that has begun to train a denoiser. One that has ended, even early, has {@code maxSteps}. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
@@ -16,6 +17,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.Picture;
 
@@ -69,25 +71,22 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return Html.note(NOTE) + row(examplesOf(synthetic, PICTURES), run);
     }
 
-    /** Like {@link #picturesBeside}, with a row for each site. The samples must be those of a run of exactly these sites. */
-    String picturesBySite(List<TrainingSample> synthetic, RunSettings run) {
+    /** Like {@link #picturesBeside}, with a row for each site. The shares are those of the samples' run. */
+    String picturesBySite(List<TrainingSample> synthetic, Map<SiteId, SiteShare> shares, RunSettings run) {
         var html = new StringBuilder(Html.note(NOTE));
-        partsOf(synthetic, run)
+        partsOf(synthetic, shares)
                 .forEach((site, part) -> html.append(
                         "<h3>Cases for site " + site + "</h3>" + row(examplesOf(part, PICTURES_PER_SITE), run)));
         return html.toString();
     }
 
-    /** Samples name no site, but they are ordered by site, and each site has its share of them. */
-    Map<SiteId, List<TrainingSample>> partsOf(List<TrainingSample> synthetic, RunSettings run) {
-        Map<SiteId, Integer> images = new TreeMap<>();
-        bySite.forEach((site, own) -> images.put(new SiteId(site), own.size()));
-        Map<SiteId, Double> shares = run.weighting().weigh(images);
+    /** Samples name no site, but they are ordered by site, and each site has about its share of them. */
+    static Map<SiteId, List<TrainingSample>> partsOf(List<TrainingSample> synthetic, Map<SiteId, SiteShare> shares) {
         Map<SiteId, List<TrainingSample>> parts = new TreeMap<>();
         double end = 0;
-        for (SiteId site : images.keySet()) {
+        for (SiteId site : new TreeSet<>(shares.keySet())) {
             int start = (int) Math.round(end);
-            end += shares.get(site) * synthetic.size();
+            end += shares.get(site).dataset() * synthetic.size();
             parts.put(site, synthetic.subList(start, (int) Math.round(end)));
         }
         parts.values().removeIf(List::isEmpty);

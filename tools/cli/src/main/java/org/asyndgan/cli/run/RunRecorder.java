@@ -123,7 +123,7 @@ final class RunRecorder {
                 run.steps(),
                 generator,
                 samples.first().origin().copyCheck(),
-                watch.maskWarnings(),
+                watch.datasetWarnings(),
                 samples.first().origin().generator(),
                 watch.draftLosses(),
                 curves(part -> OptionalDouble.of(part.adversarialLoss())),
@@ -133,7 +133,10 @@ final class RunRecorder {
                 .withAlarms(samples.first().origin().styleWarnings(run))
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(copyAlarms);
-        report.writeTo(folder, real.picturesBySite(synthetic, run), previewPictures());
+        String pictures = watch.latest(Shares.class)
+                .map(shares -> real.picturesBySite(synthetic, shares.sites(), run))
+                .orElseGet(() -> real.picturesBeside(synthetic, run));
+        report.writeTo(folder, pictures, previewPictures());
         return report;
     }
 

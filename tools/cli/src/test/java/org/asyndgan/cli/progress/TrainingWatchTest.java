@@ -109,12 +109,12 @@ class TrainingWatchTest {
     @Test
     void keepsAMaskWarningOnceWhenARestartRepeatsIt() {
         TrainingWatch restarted = new TrainingWatch();
-        var event = event(Alerts.of(Alerts.Kind.MASKS_DIFFER, "lost"));
+        var event = event(Alerts.of(Alerts.Kind.DATASET_WARNING, "lost"));
 
         restarted.see(event);
         restarted.see(event);
 
-        assertThat(restarted.maskWarnings()).containsExactly("lost");
+        assertThat(restarted.datasetWarnings()).containsExactly("lost");
     }
 
     private void stepped(SiteId site, long step, int folds, double loss) {

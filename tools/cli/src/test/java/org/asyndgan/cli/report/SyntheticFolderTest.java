@@ -241,7 +241,8 @@ class SyntheticFolderTest {
                 List.of(),
                 0,
                 MaskComparison.NONE,
-                /* denoisers= */ 0);
+                /* denoisers= */ 0,
+                List.of());
 
         assertThat(card(origin))
                 .contains(reported, "No site has checked the images")
@@ -260,7 +261,8 @@ class SyntheticFolderTest {
                 withdrawals,
                 0,
                 MaskComparison.NONE,
-                /* denoisers= */ 0);
+                /* denoisers= */ 0,
+                List.of());
 
         assertThat(card(origin))
                 .containsPattern("withdrew.*until step 400")
@@ -286,7 +288,8 @@ class SyntheticFolderTest {
                 List.of(),
                 0,
                 MaskComparison.NONE,
-                /* denoisers= */ 0));
+                /* denoisers= */ 0,
+                List.of()));
 
         assertThat(card).contains("may still tell that it was used", "no bound", "Not evaluated");
     }
@@ -315,7 +318,8 @@ class SyntheticFolderTest {
                 List.of(),
                 0,
                 MaskComparison.NONE,
-                /* denoisers= */ 0);
+                /* denoisers= */ 0,
+                List.of());
         return card(origin);
     }
 

@@ -32,7 +32,8 @@ public final class TestSamples {
             List.of(),
             0,
             MaskComparison.NONE,
-            /* denoisers= */ 0);
+            /* denoisers= */ 0,
+            List.of());
 
     private TestSamples() {}
 

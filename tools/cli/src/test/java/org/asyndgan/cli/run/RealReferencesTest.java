@@ -26,6 +26,7 @@ import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,9 +69,19 @@ class RealReferencesTest {
         writeCases("north", 20);
         RealReferences partners = load(data(), RUN);
 
-        assertThat(partners.partsOf(partners.samples(), RUN)).hasSize(2).allSatisfy((site, part) -> assertThat(part)
-                .isEqualTo(partners.bySite().get(site.slug())));
-        assertThat(partners.picturesBySite(partners.samples(), RUN))
+        var shares = Map.of(
+                new SiteId("left-out"),
+                new SiteShare(0.5, 0, 0, 0),
+                new SiteId("mercy"),
+                new SiteShare(0.1, 0, 0, 1.0 / partners.samples().size()),
+                new SiteId("north"),
+                new SiteShare(0.4, 0, 0, 1 - 1.0 / partners.samples().size()));
+
+        assertThat(RealReferences.partsOf(partners.samples(), shares))
+                .hasSize(2)
+                .allSatisfy((site, part) ->
+                        assertThat(part).isEqualTo(partners.bySite().get(site.slug())));
+        assertThat(partners.picturesBySite(partners.samples(), shares, RUN))
                 .containsSubsequence("site mercy", "from mercy", "site north", "from north");
     }
 

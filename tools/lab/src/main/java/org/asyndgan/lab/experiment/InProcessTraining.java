@@ -88,7 +88,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final class Recorder implements GeneratorObserver {
 
         @Override
-        public void masksDiffer(String warning) {
+        public void datasetWarning(String warning) {
             warnings.add(warning);
         }
     }

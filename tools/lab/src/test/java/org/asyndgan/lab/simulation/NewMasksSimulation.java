@@ -43,7 +43,7 @@ class NewMasksSimulation {
             }
 
             @Override
-            public void masksDiffer(String warning) {
+            public void datasetWarning(String warning) {
                 warnings.add(warning);
             }
         };

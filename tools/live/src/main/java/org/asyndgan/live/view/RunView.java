@@ -53,7 +53,7 @@ public final class RunView {
     private final WorkerMessages messages = new WorkerMessages();
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
-    private final Set<String> maskWarnings = new LinkedHashSet<>();
+    private final Set<String> datasetWarnings = new LinkedHashSet<>();
     private final Map<Alerts.Kind, List<String>> warnings = new EnumMap<>(Alerts.Kind.class);
     private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
@@ -102,8 +102,8 @@ public final class RunView {
             scored(Scalars.of(event).values());
         } else if (data instanceof SiteChanged change) {
             site(change.site()).participates(change.participation());
-        } else if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.MASKS_DIFFER) {
-            maskWarnings.addAll(alerts.messages());
+        } else if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.DATASET_WARNING) {
+            datasetWarnings.addAll(alerts.messages());
         } else if (data instanceof Alerts alerts) {
             warnings.put(alerts.kind(), alerts.messages());
         } else if (data instanceof Published published) {
@@ -249,7 +249,7 @@ public final class RunView {
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
         }
-        alerts.addAll(maskWarnings);
+        alerts.addAll(datasetWarnings);
         if (state(now).equals("training")) {
             alerts.addAll(warnings(Alerts.Kind.PACE));
         }

@@ -47,9 +47,9 @@ class RunViewTest {
 
     @Test
     void keepsEveryWarningAboutTheMasksAsAnAlert() {
-        ofCentre(Alerts.of(Alerts.Kind.MASKS_DIFFER, "A class is lost."));
-        ofCentre(Alerts.of(Alerts.Kind.MASKS_DIFFER, "The order is withheld."));
-        ofCentre(Alerts.of(Alerts.Kind.MASKS_DIFFER, "A class is lost."));
+        ofCentre(Alerts.of(Alerts.Kind.DATASET_WARNING, "A class is lost."));
+        ofCentre(Alerts.of(Alerts.Kind.DATASET_WARNING, "The order is withheld."));
+        ofCentre(Alerts.of(Alerts.Kind.DATASET_WARNING, "A class is lost."));
 
         assertThat(view.summary(START).alerts()).containsExactly("A class is lost.", "The order is withheld.");
     }
