@@ -1,13 +1,14 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.Locale;
+import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 
 /**
  * The result of a site's crossover {@link ReconstructionAttack} on its own denoiser.
  *
  * <p>Each patient is reconstructed by the half that has seen them and by the half that has not, so differences between
- * patients cancel. The centre gets only the mean of the halves, whose gap is smaller (docs/experiments.md).
+ * patients cancel. The centre gets only the mean of the halves; docs/experiments.md has the gaps of attacks on it.
  *
  * @param gap how much higher the correlation is by the half that has seen a patient
  * @param errorRatio how many times larger the error is by the other half. The gap is weak where all patients look alike
@@ -15,11 +16,16 @@ import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
  *     one memorised patient
  * @param closestUnseen the same for unseen patients
  * @param copies the number of reconstructions that the copy check takes for a copy
+ * @param patients the number of patients in both halves together
  */
-public record MemorisationCheck(Mean gap, double errorRatio, double closestSeen, double closestUnseen, long copies) {
+public record MemorisationCheck(
+        Mean gap, double errorRatio, double closestSeen, double closestUnseen, long copies, int patients) {
 
     /** The limit of the gap plus its standard error. */
     public static final double MAX_GAP = 0.18;
+
+    /** The same with fewer than five patients per half, where an attack on the halves' mean has exceeded their own gap. */
+    private static final double MAX_GAP_OF_SMALL_SITE = 0.10;
 
     public static final double MAX_ERROR_RATIO = 1.5;
 
@@ -38,10 +44,14 @@ public record MemorisationCheck(Mean gap, double errorRatio, double closestSeen,
     }
 
     public boolean passes() {
-        return gap.value() + gap.standardError() <= MAX_GAP
+        return gap.value() + gap.standardError() <= maxGap()
                 && errorRatio <= MAX_ERROR_RATIO
                 && worstPatientGap() <= MAX_PATIENT_GAP
                 && !hasCopy();
+    }
+
+    private double maxGap() {
+        return PatientMinimum.isMetBy(patients / PatientSplit.HALVES) ? MAX_GAP : MAX_GAP_OF_SMALL_SITE;
     }
 
     /** Sentences for the site's own staff. The numbers must not leave the site. */
@@ -53,7 +63,7 @@ public record MemorisationCheck(Mean gap, double errorRatio, double closestSeen,
                         + " has a gap of %.2f (limit %.2f), and the copy check finds %s copy.",
                 gap.value(),
                 gap.standardError(),
-                MAX_GAP,
+                maxGap(),
                 errorRatio,
                 MAX_ERROR_RATIO,
                 worstPatientGap(),

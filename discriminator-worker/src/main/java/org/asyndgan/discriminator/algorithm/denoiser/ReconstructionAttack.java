@@ -39,12 +39,14 @@ public final class ReconstructionAttack {
     private final List<Reconstruction> unseen = new ArrayList<>();
     private final List<Mean> gaps = new ArrayList<>();
     private final CopyFinder copies;
+    private final int patientCount;
     private double closestSeen;
     private double closestUnseen;
 
     /** Attacks the patients of each half in both halves. */
     ReconstructionAttack(RunSettings run, SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
         this.copies = copies;
+        this.patientCount = split.halves().stream().mapToInt(List::size).sum();
         for (int half = 0; half < PatientSplit.HALVES; half++) {
             List<List<DraftSlice>> patients =
                     targets(run, denoiser.slices(), split.halves().get(half), SLICES);
@@ -66,7 +68,8 @@ public final class ReconstructionAttack {
                 errorRatio(seen, unseen),
                 closestSeen,
                 closestUnseen,
-                countCopies(seen, copies));
+                countCopies(seen, copies),
+                patientCount);
     }
 
     /** The few best reconstructions, best first. */

@@ -293,6 +293,14 @@ class DenoiserTrainingTest {
     }
 
     @Test
+    void aSiteWithFewerThanTenPatientsHasALowerLimit() {
+        assertThat(DenoiserTraining.completed(plan(RUN, patients(9))).description())
+                .contains("limit of their sum 0.10");
+        assertThat(new MemorisationCheck(Mean.of(0.13), 1, 0, 0, 0, 9).passes()).isFalse();
+        assertThat(check(Mean.of(0.13), 1).passes()).isTrue();
+    }
+
+    @Test
     void failsForOneMemorisedPatientOrOneCopyWhateverTheMeans() {
         assertThat(withClosest(0.55, 0.3, 0).passes()).isTrue();
         assertThat(withClosest(0.55, 0.2, 0).passes()).isFalse();
@@ -302,7 +310,7 @@ class DenoiserTrainingTest {
     }
 
     private static MemorisationCheck withClosest(double seen, double unseen, long copies) {
-        return new MemorisationCheck(Mean.of(0), 1, seen, unseen, copies);
+        return new MemorisationCheck(Mean.of(0), 1, seen, unseen, copies, 10);
     }
 
     @Test
@@ -337,7 +345,7 @@ class DenoiserTrainingTest {
     }
 
     private static MemorisationCheck check(Mean gap, double errorRatio) {
-        return new MemorisationCheck(gap, errorRatio, 0, 0, 0);
+        return new MemorisationCheck(gap, errorRatio, 0, 0, 0, 10);
     }
 
     private DenoiserTraining open(DenoiserPlan plan) {
