@@ -1,4 +1,4 @@
-# Three Strimzi brokers for a federation; see docs/deploy.md. Replace the host names and the centre's network.
+# Three Strimzi brokers for a federation; see docs/hosting.md. Replace the host names and the centre's network.
 # Do not add a userOperator: it would delete the users and ACLs that provision creates.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool

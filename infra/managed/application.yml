@@ -1,4 +1,4 @@
-# Replaces the kit when using a managed Kafka service (docs/deploy.md). Each party has its own user.
+# Replaces the kit when using a managed Kafka service (docs/hosting.md). Each party has its own user.
 asyndgan:
   link:
     brokers: kafka.example.org:9092

@@ -1,4 +1,4 @@
-# Alerts on user-visible symptoms, each with a link to its runbook. docs/deploy.md describes the metrics.
+# Alerts on user-visible symptoms, each with a link to its runbook. docs/monitoring.md describes the metrics.
 groups:
   - name: asyndgan
     rules:

@@ -93,7 +93,7 @@ class MetricsPageTest {
 
     private Set<String> onPage(int column) {
         Set<String> names = new TreeSet<>();
-        Matcher row = ROW.matcher(read(root.resolve("docs/deploy.md")));
+        Matcher row = ROW.matcher(read(root.resolve("docs/monitoring.md")));
         while (row.find()) {
             names.add(row.group(column));
         }
