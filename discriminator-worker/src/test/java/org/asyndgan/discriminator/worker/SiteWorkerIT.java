@@ -192,6 +192,8 @@ class SiteWorkerIT {
 
     @Test
     void resumesItsDenoiserAfterAStopAndAKillAndEndsWithTheSameWeights() throws IOException {
+        // The secret decides the halves, and so the verdict of the guard.
+        SiteSecret.write(Files.createDirectories(folder.resolve("state")), MERCY, new byte[32]);
         Path data = folder.resolve("data");
         Files.writeString(
                 data.resolve("manifest.csv"),
