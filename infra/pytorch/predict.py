@@ -126,9 +126,10 @@ def predict(network, mask, *files):
     if settings["plane"] not in ORIENTATIONS or len(files) != len(settings["channels"]):
         sys.exit(f"This example needs a network for volumes, and one file for each of {settings['channels']}.")
     wanted = nib.orientations.axcodes2ornt(ORIENTATIONS[settings["plane"]])
-    stored = [nib.load(file) for file in files]
+    stored = [nib.squeeze_image(nib.load(file)) for file in files]
     scans = [scan.as_reoriented(nib.orientations.ornt_transform(nib.io_orientation(scan.affine), wanted)) for scan in stored]
-    spacing = nib.affines.voxel_sizes(scans[0].affine)
+    unit = stored[0].header.get_xyzt_units()[0]
+    spacing = nib.affines.voxel_sizes(scans[0].affine) * {"meter": 1000, "micron": 0.001}.get(unit, 1)
     if spacing[1:].max() > 1.25 * max(spacing[0], spacing[1:].min()):
         sys.exit(f"The scan has thick slices in another plane than {settings['plane']}. Use asyndgan segment --predict.")
 
@@ -139,6 +140,7 @@ def predict(network, mask, *files):
                for image in torch.from_numpy(volume).float().nan_to_num(-1)]
     values = np.array(settings["labels"], np.min_scalar_type(max(settings["labels"])))
     labels = nib.Nifti1Image(values[np.stack(classes)], scans[0].affine)
+    labels.header.set_xyzt_units(unit)
     nib.save(labels.as_reoriented(nib.orientations.ornt_transform(wanted, nib.io_orientation(stored[0].affine))), mask)
 
 

@@ -105,6 +105,9 @@ public final class SitePurge {
                 removeIfMarked(folder, MARKER, "a dry run's masks and real images");
             }
             keep(folder.resolve("report.html"), "an evaluation's report, which shows real images; delete it yourself");
+            for (String scores : List.of("report.json", "utility.csv")) {
+                keep(folder.resolve(scores), "an evaluation's mean scores, which may be those of a single patient");
+            }
             keep(
                     folder.resolve("segmenter"),
                     "a segmentation trainer's U-Nets and its report, which shows real images; delete it yourself");

@@ -219,7 +219,10 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                 } else if (holdsDicomNames(entry)) {
                     failures.add(entry + " is named like DICOM, but is empty or damaged. Export it again.");
                 } else if (!VolumeFiles.isCompanion(entry)) {
-                    skipped.add(Listing.name(entry));
+                    skipped.add(images.toAbsolutePath()
+                            .normalize()
+                            .relativize(entry)
+                            .toString());
                 }
             } catch (CodedException e) {
                 failures.add(e.getMessage());

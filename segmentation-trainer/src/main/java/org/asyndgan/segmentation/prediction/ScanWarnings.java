@@ -3,6 +3,7 @@ package org.asyndgan.segmentation.prediction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.image.Resize;
@@ -30,6 +31,8 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness) {
         FloatTensor middle = scan.normalized(run.dataset(), size).apply(scan.slices() / 2);
         if (scan.isBlank()) {
             warnings.add("The image shows nothing but noise, so its mask is empty.");
+        } else if (IntStream.range(0, middle.size()).allMatch(p -> middle.at(p) == middle.at(0))) {
+            warnings.add("The middle slice is empty. Check that the scan is complete.");
         } else if (brightness.filter(range -> range.excludes(middle)).isPresent()) {
             warnings.add(
                     "The image is brighter or darker than the training images. Check that it is of the same kind, and no negative.");
@@ -46,6 +49,10 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness) {
     private List<String> ofGrid(Scan scan, Resize size) {
         RunSettings.ImageSettings image = run.image();
         List<String> warnings = new ArrayList<>();
+        if (!scan.volume().orElseThrow().isPlaced()) {
+            warnings.add("The header has no orientation, so the mask is wrong unless the voxels are stored"
+                    + " in the orientation that the network has learnt. Convert the scan again from its source.");
+        }
         if (scan.volume().orElseThrow().plane() != image.plane()) {
             warnings.add(
                     "The volume is a stack in another plane than the network's, " + image.plane()

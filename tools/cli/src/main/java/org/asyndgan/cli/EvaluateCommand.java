@@ -181,7 +181,8 @@ public final class EvaluateCommand implements Runnable {
         return settings.sites().size() > 1
                 ? "It has learnt from all your sites together, and has not been scored. The scored U-Nets are in "
                         + uNets + "."
-                : "This choice does not depend on your test patients. The other U-Nets are in " + uNets + ".";
+                : "This choice does not depend on your test patients. To learn from them too, without a score,"
+                        + " give all cases the split train in manifest.csv. The other U-Nets are in " + uNets + ".";
     }
 
     /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */

@@ -152,6 +152,16 @@ class EvaluateCommandTest {
     }
 
     @Test
+    void refusesAChannelThatTheCopyCheckWouldNotCover() throws IOException {
+        TinyTraining.in(root);
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        Path image = dataset.imageFiles().get(0);
+        Files.copy(image, image.resolveSibling(Listing.name(image).replace("_0000.", "_0001.")));
+
+        assertThat(TinyTraining.refused(evaluate(dataset))).contains("more channels", "ADG-460");
+    }
+
+    @Test
     void warnsOfUndertrainingOnlyBelowTheDefaultSteps() {
         assertThat(EvaluateCommand.alarms(200))
                 .singleElement()

@@ -368,6 +368,29 @@ class PredictionTest {
     }
 
     @Test
+    void warnsOfAScanWithoutOrientationAndOfAnEmptyOne() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        Path file = scan(2).write(images.resolve("unplaced.nii"));
+        byte[] bytes = Files.readAllBytes(file);
+        int sformCode = 254;
+        bytes[sformCode] = 0;
+        Files.write(file, bytes);
+        TestVolume.of(List.of(SIDE, SIDE, 2), MM, (x, y, z) -> -1000).write(images.resolve("air.nii"));
+
+        assertThat(String.join(" ", warnings())).contains("no orientation", "middle slice is empty");
+    }
+
+    @Test
+    void refusesASeriesWhoseLastSliceIsDamaged() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        Path series = scan(4).write(images.resolve("series"));
+        Files.write(series.resolve("3.dcm"), new byte[0]);
+
+        assertThat(predict().error()).contains("3.dcm", "damaged");
+        assertThat(out.resolve("series.nii.gz")).doesNotExist();
+    }
+
+    @Test
     void writesOneMaskForAllChannelsOfACaseAndRefusesACaseThatLacksOne() throws IOException {
         learn(ofVolumes("native:-160..240", "contrast:-160..240"), 0);
         scan(2).write(images.resolve("case_7_0000.nii"));

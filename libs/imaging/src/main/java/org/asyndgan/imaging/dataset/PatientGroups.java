@@ -15,13 +15,13 @@ final class PatientGroups {
     private final Map<String, String> parents = new HashMap<>();
 
     /**
-     * Joins the DICOM series that have one PatientID and no patient in the manifest. If all have the same id, an anonymiser
-     * is taken to have written it. The ids themselves are not kept.
+     * Joins each DICOM series without a patient in the manifest to the others with its PatientID. If all have the same id,
+     * an anonymiser is taken to have written it. The ids themselves are not kept.
      */
     static List<CaseFiles> byDicomId(List<CaseFiles> cases) {
         Map<String, List<CaseFiles>> byId = new HashMap<>();
         for (CaseFiles files : cases) {
-            if (files.scan().isVolume() && files.declaredPatient().isEmpty()) {
+            if (files.scan().isVolume()) {
                 VolumeFiles.patientId(files.image())
                         .ifPresent(id -> byId.computeIfAbsent(id, first -> new ArrayList<>())
                                 .add(files));
@@ -33,10 +33,16 @@ final class PatientGroups {
         var groups = new PatientGroups();
         byId.values().forEach(own -> own.forEach(files -> groups.join(own.get(0), files)));
         Set<CaseFiles> identified = byId.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        Map<String, String> declared = new HashMap<>();
+        cases.forEach(files -> files.declaredPatient().ifPresent(id -> declared.putIfAbsent(groups.of(files), id)));
         return cases.stream()
-                .map(files -> identified.contains(files)
-                        ? files.withDicomPatient(groups.of(files))
-                        : files.inGroup(groups.of(files)))
+                .map(files -> {
+                    if (files.declaredPatient().isPresent()) {
+                        return files;
+                    }
+                    String patient = declared.getOrDefault(groups.of(files), groups.of(files));
+                    return identified.contains(files) ? files.withDicomPatient(patient) : files.inGroup(patient);
+                })
                 .toList();
     }
 

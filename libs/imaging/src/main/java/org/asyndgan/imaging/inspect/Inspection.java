@@ -208,7 +208,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 warnings.add(new Warning(
                         WarningCode.FEW_IMAGES,
                         "Site " + site.name() + " has " + site.trainImages()
-                                + " training images, which is few for a discriminator; add more if you can."));
+                                + " training images, which is few to learn from; add more if you can."));
             }
             boolean hasClasses = site.warnings().stream().map(Warning::code).noneMatch(NOT_CLASSES::contains);
             site.annotation().warnings(summary.classes()).stream()

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -98,10 +100,28 @@ final class DicomSeries {
                             : "none of its files is a DICOM image; subfolders are not searched");
         }
         DicomSeries series = new DicomSeries(folder, slices);
+        series.requireNoDamagedSlice();
         series.requireOneSeries();
         series.requireUniformSlices();
         series.requireDistinctPositions();
         return series.volume();
+    }
+
+    /** A lost slice at either end leaves no gap in the positions, so only its name reveals it. */
+    private void requireNoDamagedSlice() {
+        Set<String> patterns =
+                slices.stream().map(slice -> namePattern(slice.file())).collect(Collectors.toSet());
+        for (Path file : Files.isDirectory(folder) ? Listing.of(folder) : List.<Path>of()) {
+            String name = Listing.name(file);
+            if (patterns.contains(namePattern(name)) && Files.isRegularFile(file) && !DicomFile.isOne(file)) {
+                throw refused(folder, name + " is named like its slices, but is empty or damaged. Export it again");
+            }
+        }
+    }
+
+    /** What the files of one series have in common: a DICOM extension, or else the name without its numbers. */
+    private static String namePattern(String name) {
+        return name.matches("(?i).*\\.(dcm|ima)") ? ".dcm" : name.replaceAll("\\d+", "0");
     }
 
     private void requireOneSeries() {

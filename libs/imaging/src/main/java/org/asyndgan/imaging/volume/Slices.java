@@ -347,6 +347,11 @@ public final class Slices {
                 VoxelType.UINT16);
     }
 
+    /** Whether the first file gives its position and orientation. */
+    public boolean isPlaced() {
+        return isPlaced;
+    }
+
     /** Says why other tools could not lay the result of {@link #writeLabels} over the first file, as a clause. */
     public Optional<String> overlayProblem() {
         if (keepsHeader) {

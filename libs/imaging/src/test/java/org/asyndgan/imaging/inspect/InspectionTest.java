@@ -61,7 +61,7 @@ class InspectionTest {
         assertThat(inspect(root, LabelMapping.NONE).findings())
                 .contains(
                         "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores. [shared-patients]",
-                        "Site mercy has 2 training images, which is few for a discriminator; add more if you can. [few-images]");
+                        "Site mercy has 2 training images, which is few to learn from; add more if you can. [few-images]");
     }
 
     @Test

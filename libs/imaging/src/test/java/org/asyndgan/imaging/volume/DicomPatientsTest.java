@@ -35,6 +35,20 @@ class DicomPatientsTest {
         assertThat(site.arePatientsAssumed()).isTrue();
     }
 
+    @Test
+    void aSeriesWithoutAPatientInTheManifestJoinsThePatientWithItsId() throws IOException {
+        fifteenSeriesOf(3);
+        var manifest = new StringBuilder("file,patient,split\nvisit0,zoe,test\n");
+        for (int i = 1; i < 15; i++) {
+            manifest.append("visit").append(i).append(",,train\n");
+        }
+        Files.writeString(folder.resolve("mercy/manifest.csv"), manifest);
+
+        assertThat(SiteFolder.open(folder.resolve("mercy")).patients(Split.TRAIN))
+                .hasSize(3)
+                .contains("zoe");
+    }
+
     private SiteFolder fifteenSeriesOf(int people) throws IOException {
         for (String kind : List.of("images", "labels")) {
             for (int i = 0; i < 15; i++) {

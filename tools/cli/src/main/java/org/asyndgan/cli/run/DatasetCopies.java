@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -26,6 +28,7 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.Drawing;
@@ -35,11 +38,10 @@ import org.asyndgan.segmentation.evaluation.ResultFolder;
  * The result of comparing every image of a finished data set, as a whole, with the real training images of some sites.
  *
  * @param copies the number of synthetic images that copy a real one
- * @param isComplete false if most real images of a site were too empty to be compared, if the run crops them at secret places,
- *     or if a file could not be searched as a whole
+ * @param gaps what could not be searched, and why, as sentences
  * @param folder lists all copies, and shows the first ones beside their real images; it exists only if there are any
  */
-public record DatasetCopies(int images, int copies, boolean isComplete, Path folder) {
+public record DatasetCopies(int images, int copies, Set<String> gaps, Path folder) {
 
     private static final int MAX_PICTURES = 20;
     private static final int SAMPLES_AT_ONCE = 64;
@@ -49,7 +51,8 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
      *
      * @param files the data set's image files, unless they have just been written from these samples
      * @param sites read with the run's image settings, one at a time
-     * @throws org.asyndgan.base.CodedException ADG-624 if a picture cannot be written
+     * @throws org.asyndgan.base.CodedException ADG-460 if a case has more channels than the run, and ADG-624 if a
+     *     picture cannot be written
      */
     public static DatasetCopies find(
             RunSettings run,
@@ -67,17 +70,27 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
         run.image().modalities().forEach(channel -> channels.put(channels.size(), channel.name()));
         List<ScanFiles> cases =
                 List.copyOf(ScanFiles.group(files, name -> true, channels).values());
-        boolean isComplete = true;
+        Set<String> gaps = new TreeSet<>();
+        Set<String> unsearched = new TreeSet<>();
         for (SiteDataset site : sites) {
             // These masks are sent nowhere, so they need no real secret.
             SharedMasks masks = new SharedMasks(new SiteId("own"), site, new byte[16], run, new Seed(run.seed()));
             var search = new Search(run, site, CopyFinder.forDataset(run, masks), results, screen);
-            isComplete &= !search.finder().skipsMostImages() && !site.isCropped();
+            if (search.finder().skipsMostImages()) {
+                gaps.add("At the run's scale, most real images of a site are too empty to be compared.");
+            }
+            if (site.isCropped()) {
+                gaps.add("The run crops the real images, and only a part of each was compared.");
+            }
             search.samples(synthetic, inSamples);
-            isComplete &= search.cases(cases, inFiles);
+            unsearched.addAll(search.cases(cases, inFiles));
+        }
+        if (!unsearched.isEmpty()) {
+            gaps.add("Look at these cases before you share them, because they have other units or a larger field"
+                    + " than the run: " + Listing.some(unsearched) + ".");
         }
         // In an intact data set, each copy is found in both places.
-        var found = new DatasetCopies(synthetic.size(), Math.max(inSamples.size(), inFiles.size()), isComplete, folder);
+        var found = new DatasetCopies(synthetic.size(), Math.max(inSamples.size(), inFiles.size()), gaps, folder);
         if (found.copies() > 0) {
             inFiles.putAll(inSamples);
             results.writeJson("real-images.json", inFiles);
@@ -93,21 +106,22 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
         }
     }
 
-    /** States the result without naming a site or a file. */
+    /** States the result without naming a site or a real image. */
     public String description() {
+        if (!gaps.isEmpty()) {
+            return "The search for copies of real images is incomplete. " + String.join(" ", gaps)
+                    + " Near copies among the rest: " + copies + ".";
+        }
         String result = copies == 0
                 ? "no copy was found."
                 : copies + " of them " + (copies == 1 ? "is a near copy." : "are near copies.");
-        return "All " + images + " images of the data set were compared with the real training images, and " + result
-                + (isComplete
-                        ? ""
-                        : " But copies could have been missed, because a site's real images are too empty to be compared, or larger than the run's crops, or because a file has other units or a larger field than the run.");
+        return "All " + images + " images of the data set were compared with the real training images, and " + result;
     }
 
     /** Returns one warning if there are copies, or if they could not be searched for. */
     public List<String> alarms() {
         if (copies == 0) {
-            return isComplete ? List.of() : List.of(description());
+            return gaps.isEmpty() ? List.of() : List.of(description());
         }
         return List.of(description() + " Do not share the data set before you have looked at the pictures in " + folder
                 + ", which show the real image on the left.");
@@ -124,17 +138,26 @@ public record DatasetCopies(int images, int copies, boolean isComplete, Path fol
             }
         }
 
-        /** Returns whether every case could be searched as a whole. */
-        boolean cases(List<ScanFiles> cases, Map<String, String> copies) {
-            boolean isComplete = true;
+        /** Returns the names of the cases that could not be searched as a whole. */
+        Set<String> cases(List<ScanFiles> cases, Map<String, String> copies) {
+            Set<String> unsearched = new TreeSet<>();
             for (int i = 0; i < cases.size(); i++) {
-                isComplete &= scan(Scan.read(cases.get(i), run.image().plane()), copies);
+                if (!scan(Scan.read(cases.get(i), run.image().plane()), copies)) {
+                    unsearched.add(cases.get(i).name());
+                }
                 screen.progress("files, for " + site.site(), i + 1, cases.size(), "");
             }
-            return isComplete;
+            return unsearched;
         }
 
         private boolean scan(Scan scan, Map<String, String> copies) {
+            if (scan.channelNumbers().size() + scan.constantChannels().size()
+                    > run.image().modalities().size()) {
+                throw new CodedException(
+                        ErrorCode.OTHER_DATASET,
+                        "Case " + scan.files().first() + " has more channels than its run, so the generator has not"
+                                + " made it. Do not share the data set, and ask the centre for an unchanged copy.");
+            }
             Resize size = scan.scaled(run.dataset());
             IntFunction<FloatTensor> slices;
             try {

@@ -29,7 +29,11 @@ class DatasetCopiesTest {
             DatasetCopies copies =
                     DatasetCopies.find(run, List.of(speck), List.of(), List.of(site), folder.resolve("copies"), screen);
 
-            assertThat(copies.alarms()).singleElement().asString().contains("could have been missed");
+            assertThat(copies.alarms())
+                    .singleElement()
+                    .asString()
+                    .contains("incomplete", "too empty")
+                    .doesNotContain("no copy was found");
         }
     }
 
@@ -47,8 +51,8 @@ class DatasetCopiesTest {
 
         try (Screen screen = Screen.open()) {
             assertThat(DatasetCopies.find(run, List.of(), List.of(), List.of(site), folder.resolve("copies"), screen)
-                            .isComplete())
-                    .isFalse();
+                            .description())
+                    .contains("incomplete", "crops");
         }
     }
 }
