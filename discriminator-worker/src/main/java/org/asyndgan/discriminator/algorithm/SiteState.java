@@ -4,7 +4,7 @@ import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 
 /**
- * The contents of a site's snapshot apart from the weights and Adam's moments.
+ * The contents of a site's snapshot apart from the weights and the optimiser's state.
  *
  * @param number the site's own count of its snapshots, by which they are ordered
  * @param position next offset to read in the log of batches

@@ -131,7 +131,7 @@ final class DryRun {
             if (violation.isEmpty() && plan.obstacle().isEmpty()) {
                 verdict += "\n" + tryDenoiser(plan, folder.resolve("never-sent"), progress);
             }
-            String summary = summary(disclosure(properties, images, plan, manifest), verdict, folder);
+            String summary = summary(disclosure(properties, images, plan), verdict, folder);
             writeMasks(masks, folder);
             JSON.writeValue(
                     folder.resolve("manifest.json").toFile(),
@@ -238,16 +238,16 @@ final class DryRun {
         }
     }
 
-    /** Describes which data leaves the site if it joins a run with this manifest. The text contains no file names. */
-    static String disclosure(SiteProperties properties, SiteImages images, DenoiserPlan plan, SiteManifest manifest) {
+    /** Describes which data leaves the site if it joins a run. The text contains no file names. */
+    static String disclosure(SiteProperties properties, SiteImages images, DenoiserPlan plan) {
         RunSettings run = images.run();
         int size = run.image().size();
         return String.join(
                 "\n",
-                "By joining the run, site " + manifest.site() + " would publish "
-                        + counted(manifest.masks(), "mask")
+                "By joining the run, site " + plan.masks().site() + " would publish "
+                        + counted(plan.masks().count(), "mask")
                         + " of "
-                        + counted(manifest.images(), "image")
+                        + counted(plan.masks().images(), "image")
                         + (images.arePatientsAssumed()
                                 ? "; manifest.csv does not name a patient for each. The policy ASSUMES "
                                         + counted(images.patientCount(), "patient")

@@ -53,7 +53,6 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
     private final SiteDecisions decisions;
     private final SiteView view;
     private final byte[] secret;
-    private final String session;
     private final SitePolicy policy;
     private final CaseCache cache;
     private final ApprovedFiles files;
@@ -72,13 +71,11 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             SiteDecisions decisions,
             SiteView view,
             CaseCache cache,
-            byte[] secret,
-            String session) {
+            byte[] secret) {
         this.properties = properties;
         this.decisions = decisions;
         this.view = view;
         this.secret = secret;
-        this.session = session;
         this.policy = policy;
         this.cache = cache;
         this.files = new ApprovedFiles(Path.of(properties.data()), cache, decisions.log());
@@ -177,11 +174,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         terms.put("masks.first-id", masks.ids().get(0));
         view.clearRefusal(run.name());
         return new Review.Offer(
-                DryRun.disclosure(
-                                properties,
-                                images,
-                                images.denoiserPlan(properties, masks, secret),
-                                masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), false))
+                DryRun.disclosure(properties, images, images.denoiserPlan(properties, masks, secret))
                         + noteOnAddedFiles(run, list),
                 terms,
                 prepared.examples());

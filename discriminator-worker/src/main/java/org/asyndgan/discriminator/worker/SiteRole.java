@@ -100,7 +100,7 @@ final class SiteRole implements WorkerRole {
         }
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
         this.decisions = decisions;
-        this.reviewer = new RunReviewer(properties, policy, decisions, view, cache, secret, session);
+        this.reviewer = new RunReviewer(properties, policy, decisions, view, cache, secret);
         var manifests = new KafkaManifests(link, properties.site(), session, decisions);
         this.runs = new SiteRuns(
                 reviewer,

@@ -3,9 +3,7 @@ package org.asyndgan.generator.algorithm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.LogLostException;
@@ -23,14 +21,12 @@ public final class RunReplay {
 
     private final CentralGenerator generator;
     private final RunLog log;
-    private final LongConsumer progress;
     private Result result;
 
-    /** Replays with a generator that has the run's initial weights, and reports each step to {@code progress}. */
-    public RunReplay(CentralGenerator generator, RunLog log, LongConsumer progress) {
+    /** Replays with a generator that has the run's initial weights. */
+    public RunReplay(CentralGenerator generator, RunLog log) {
         this.generator = generator;
         this.log = log;
-        this.progress = progress;
     }
 
     /**
@@ -41,8 +37,7 @@ public final class RunReplay {
      * @throws LogLostException if the log is incomplete both from step 0 and from every snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
-        LogLostException lost =
-                new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to start the replay from.");
+        LogLostException lost = new LogLostException("There is no snapshot to start the replay from.");
         List<LongSupplier> starts = new ArrayList<>(fromSnapshot ? List.of() : List.of(() -> 0));
         snapshots.oldestFirst(CentralGenerator.Saved.class).forEach(snapshot -> starts.add(() -> restore(snapshot)));
         Result incomplete = null;
@@ -89,7 +84,6 @@ public final class RunReplay {
             record.members().forEach(change -> generator.masks().readUpTo(change.site(), change.masksEnd(), log));
             FoldRecord repeated = generator.apply(generator.read(record, log));
             result = result.after(record, repeated.checksum());
-            progress.accept(record.made().step());
         });
     }
 

@@ -73,7 +73,7 @@ public final class GeneratorReplay {
             GeneratorErasure.erasedSites(link, run, state, Set.of()).forEach(generator::erase);
             Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
             resources.add(generator.masks().storeIn(scratch));
-            RunReplay.Result result = new RunReplay(generator, journal, step -> {}).replay(snapshots, fromSnapshot);
+            RunReplay.Result result = new RunReplay(generator, journal).replay(snapshots, fromSnapshot);
             if (result.isEqual() && result.otherEngine().isPresent()) {
                 throw unverifiable(run.name(), result);
             }

@@ -466,7 +466,7 @@ class DraftSimulation {
         Throwable stop = catchThrowable(() -> runTo(400));
         restart();
 
-        assertThat(stop).hasMessageContainingAll("refiner has diverged", "learningRate", "ADG-303");
+        assertThat(stop).hasMessageContainingAll("generator has diverged", "learningRate", "ADG-303");
         assertThat(catchThrowable(() -> savedWithout(Set.of(), folder).open(true)))
                 .hasMessageContaining("ADG-303");
         assertThat(catchThrowable(() -> runTo(400))).hasMessage(stop.getMessage());

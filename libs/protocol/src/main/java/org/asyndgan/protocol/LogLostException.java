@@ -10,7 +10,7 @@ public final class LogLostException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    public LogLostException(ErrorCode code, String message) {
-        super(code, message, null);
+    public LogLostException(String message) {
+        super(ErrorCode.RECORDS_LOST, message, null);
     }
 }

@@ -240,7 +240,7 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
-    /** The side of what the GAN trains on. The paper's generator normalises over its input, so it needs whole images. */
+    /** The side of what the GAN trains on. The generator TRANSPOSED normalises over its input, so it needs whole images. */
     public int patchSize() {
         return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
     }
@@ -550,7 +550,9 @@ public record RunSettings(
             @Help("Number of feature maps in the generator's first convolution") int width,
             @Help("Number of blocks at the generator's lowest resolution") int blocks,
             @Help("Dropout rate in the generator's blocks") double dropout,
-            @Help("Generator architecture") GeneratorKind kind,
+            @Help(
+                            "Generator architecture: REFINER refines a draft, DIRECT needs none, and TRANSPOSED is the network of the paper")
+                    GeneratorKind kind,
             @Help("Gives the refiner the mask, so that it can restore classes that are too thin for the draft")
                     boolean seesMask,
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,

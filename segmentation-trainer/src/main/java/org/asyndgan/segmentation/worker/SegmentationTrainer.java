@@ -47,7 +47,7 @@ public final class SegmentationTrainer implements WorkerRole {
     }
 
     /**
-     * Runs until the U-Net is trained and scored, or the process is stopped.
+     * Runs until the U-Net is trained and any test images are scored, or the process is stopped.
      *
      * @param report receives the result
      * @return the exit code, see {@link Worker#run}

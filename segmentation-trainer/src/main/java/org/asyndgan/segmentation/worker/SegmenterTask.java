@@ -38,7 +38,7 @@ import org.asyndgan.segmentation.algorithm.TestSet;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
 
-/** Collects a run's final synthetic data set, then trains and evaluates a U-Net, one step per poll. */
+/** Collects a run's final synthetic data set, then trains a U-Net, one step per poll, and scores it on any test images. */
 final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Masks with fewer foreground pixels may be equal by chance. */

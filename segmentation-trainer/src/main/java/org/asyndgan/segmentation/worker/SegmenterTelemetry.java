@@ -25,7 +25,7 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     private static final String ALL = "all";
 
     private static final EventType STARTED =
-            EventType.info("started").published().health("read {testPairs} test cases", "the synthetic data set");
+            EventType.info("started").published().health("read {testCases} test cases", "the synthetic data set");
     private static final EventType GATHERED = EventType.debug("gathered")
             .gauge("asyndgan.segmenter.samples", "samples")
             .gauge("asyndgan.segmenter.samples.expected", "expected")
@@ -68,8 +68,8 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     void started(SegmentationData real, int testCases) {
         telemetry
                 .event(STARTED)
-                .with("testPairs", testCases)
-                .with("validationPairs", real.validation().size())
+                .with("testCases", testCases)
+                .with("validationSamples", real.validation().size())
                 .emit();
     }
 

@@ -8,7 +8,7 @@ public enum DenoiserVerdict {
     DIVERGED("its training has diverged"),
     NOT_SAVED("its weights cannot be saved"),
     NOT_RESTORED("the site has already answered in this run, without it or from weights that are lost"),
-    TOO_FEW_PATIENTS("the site has too few patients to divide them into two halves"),
+    TOO_FEW_PATIENTS("the site has too few patients to check it for memorisation"),
     SIMILAR_HALVES(
             "the two halves of its patients have similar images, so that it could not detect memorisation."
                     + " Give each person one id in the patient column of manifest.csv, and crop away any text or border that the images share"),

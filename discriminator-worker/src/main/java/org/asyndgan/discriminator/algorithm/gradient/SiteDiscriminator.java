@@ -23,7 +23,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
 
 /**
  * One site's discriminator D, which learns to distinguish the site's real images from synthetic ones and returns the
- * gradient that would make each synthetic pixel look more real. This is the generator's only training signal.
+ * gradient that would make each synthetic pixel look more real.
  *
  * <p>A batch holds synthetic images ŷ, generated from segmentation masks x. For each batch, D
  *

@@ -22,9 +22,6 @@ public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
     /** The number of warm-up steps at a site. */
     public static final int STEPS = 200;
 
-    /** No warm-up, as in the reference code. */
-    public static final WarmUp NONE = new WarmUp(0, step -> null);
-
     private static final double MAX_DETAIL = 0.7;
     private static final double MAX_SHIFT = 0.3;
     private static final double MAX_NOISE = 0.3;

@@ -1,5 +1,5 @@
 /**
- * Trains the site's networks on its private images, and computes the gradient for each synthetic batch.
+ * Trains the site's discriminator on its private images, and computes the gradient for each synthetic batch.
  *
  * <p>Read {@code SiteDiscriminator} first. {@code RealSamples} supplies its real images.
  */

@@ -140,7 +140,8 @@ final class AdversarialTraining {
         if (!(distance <= limit)) {
             throw new CodedException(
                     ErrorCode.GENERATOR_DIVERGED,
-                    "The refiner has diverged at step " + step + ": it changes the pixels of its drafts by more than "
+                    "The generator has diverged at step " + step
+                            + ": it changes its drafts or class colours by more than "
                             + Math.round(100 * limit / 2)
                             + " % of their range, so its images no longer show them."
                             + " Start a new run with a lower learningRate in the run file, and without any site that you distrust.");

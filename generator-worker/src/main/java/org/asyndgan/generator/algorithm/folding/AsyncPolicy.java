@@ -42,7 +42,7 @@ final class AsyncPolicy implements FoldPolicy {
 
     /**
      * Each answer of a denoiser costs the centre a full training step, and Muon moves the refiner as far for one gradient
-     * as for a sum of several. The number of steps should therefore count the answers. Only the paper's generator, which
+     * as for a sum of several. The number of steps should therefore count the answers. Only the generator TRANSPOSED, which
      * uses Adam, folds all that have arrived.
      */
     @Override

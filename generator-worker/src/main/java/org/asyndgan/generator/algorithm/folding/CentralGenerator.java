@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
@@ -132,7 +131,6 @@ public final class CentralGenerator implements AutoCloseable {
         for (SiteId site : erased) {
             if (trains && (state.isInUse(site) || after.isInUse(site))) {
                 throw new LogLostException(
-                        ErrorCode.RECORDS_LOST,
                         "Step " + record.made().step() + " depends on site " + site + ", which has been erased.");
             }
         }
@@ -231,10 +229,6 @@ public final class CentralGenerator implements AutoCloseable {
         return rows;
     }
 
-    private LabelMap labels(SiteId site, MaskUse use) {
-        return masks.labels(site, List.of(use)).get(0);
-    }
-
     /**
      * Generates the whole image of one of a member's first few masks with the averaged weights, and always with the same
      * noise. Does not affect training.
@@ -242,8 +236,8 @@ public final class CentralGenerator implements AutoCloseable {
     public TrainingSample preview(SiteId site, int number) {
         long noise = new Seed(run.seed()).at("preview").at(number).value();
         Style style = style(site);
-        LabelMap mask =
-                labels(site, masks.choose(new BatchId(site, 0), number + 1).get(number));
+        LabelMap mask = masks.labels(
+                site, masks.choose(new BatchId(site, 0), number + 1).get(number));
         Condition condition = drafts.map(own -> own.pool().get(style, number).draft())
                 .map(draft -> GeneratorInput.withDraft(run, mask, draft, Crop.whole(mask), style, noise))
                 .orElseGet(() -> GeneratorInput.ofMask(run, mask, site, noise));

@@ -8,7 +8,7 @@ import org.asyndgan.protocol.SiteId;
 
 /**
  * The rules in which sync and async mode differ. Both give each joined site the share π_j of the summed weight,
- * whatever its speed; only clipping and dropped gradients lower it.
+ * whatever its speed, before gradients are scaled, clipped or dropped.
  */
 sealed interface FoldPolicy permits SyncPolicy, AsyncPolicy {
 
@@ -34,7 +34,7 @@ sealed interface FoldPolicy permits SyncPolicy, AsyncPolicy {
     /** Returns the weight, before clipping, of a gradient from a site with this share π_j. */
     double weight(double share, long staleness);
 
-    /** Limits the weights of a step's folds. {@code state} already includes their norms. */
+    /** Scales and clips the weights of a step's folds. {@code state} already includes their norms. */
     List<Fold> clipped(List<Fold> folds, RunState state);
 
     /** Returns up to {@code max} new batches. The caller must open all of them. */

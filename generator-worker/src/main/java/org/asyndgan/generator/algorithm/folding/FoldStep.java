@@ -2,7 +2,6 @@ package org.asyndgan.generator.algorithm.folding;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord;
@@ -29,7 +28,6 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
     static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
         if (record.made().epoch() != before.epoch()) {
             throw new LogLostException(
-                    ErrorCode.RECORDS_LOST,
                     "At step " + record.made().step() + " the journal continues with generator epoch "
                             + record.made().epoch() + ", but the preceding state is from epoch "
                             + before.epoch() + ".");

@@ -274,12 +274,9 @@ public final class MaskLibrary {
         return use.withRandomPatch(run, labels, unknown, patchSeed.random());
     }
 
-    /** Returns the selected masks, whole, with their flips and rotations applied. */
-    public List<LabelMap> labels(SiteId site, List<MaskUse> uses) {
-        return uses.stream()
-                .map(use ->
-                        new Dihedral(use.flip()).of(packed(slotOf(site, use)).unpack()))
-                .toList();
+    /** Returns a use's whole mask, with its flips and rotations applied. */
+    public LabelMap labels(SiteId site, MaskUse use) {
+        return new Dihedral(use.flip()).of(packed(slotOf(site, use)).unpack());
     }
 
     /** Returns the conversion between a use's whole image and its draft. */

@@ -73,8 +73,7 @@ class MaskLibraryTest {
                     Seed pass = new Seed(RUN.seed()).at("mask").at("mercy").at(use / ids.size());
                     String id = ids.get(pass.permutation(ids.size())[use % ids.size()]);
                     assertThat(uses.get(row).mask()).isEqualTo(id);
-                    assertThat(library.labels(MERCY, List.of(new MaskUse(id, 0))))
-                            .containsExactly(expected.get(id));
+                    assertThat(library.labels(MERCY, new MaskUse(id, 0))).isEqualTo(expected.get(id));
                 }
             }
         }
@@ -140,8 +139,8 @@ class MaskLibraryTest {
                 library.freeze(site, masks);
                 assertThat(library.count(site)).isEqualTo(masks);
                 for (MaskUse use : library.choose(new BatchId(site, i), 4)) {
-                    assertThat(library.labels(site, List.of(new MaskUse(use.mask(), 0))))
-                            .containsExactly(noise(256, Integer.parseInt(use.mask())));
+                    assertThat(library.labels(site, new MaskUse(use.mask(), 0)))
+                            .isEqualTo(noise(256, Integer.parseInt(use.mask())));
                 }
             }
         }

@@ -77,7 +77,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
         }
         // Every position except 0 points to a transaction marker, so deleting that offset loses no data.
         if (start > (position == 0 ? 0 : position + 1)) {
-            throw new LogLostException(ErrorCode.RECORDS_LOST, found);
+            throw new LogLostException(found);
         }
         AtomicLong next = new AtomicLong(position);
         journal.scan(topic, position, end, record -> {
@@ -106,10 +106,8 @@ public final class JournalReader implements RunLog, AutoCloseable {
         }
         Optional<ConsumerRecord<String, byte[]>> found =
                 offset < gradientEnds.get(site) ? sites.at(topic, offset) : Optional.empty();
-        var record = found.orElseThrow(() -> new LogLostException(
-                ErrorCode.RECORDS_LOST,
-                "Topic " + topic.name() + " no longer holds the gradient at offset " + offset
-                        + ", which the journal references."));
+        var record = found.orElseThrow(() -> new LogLostException("Topic " + topic.name()
+                + " no longer holds the gradient at offset " + offset + ", which the journal references."));
         if (decode(topic, record).answer() instanceof SiteGradient gradient) {
             return gradient;
         }

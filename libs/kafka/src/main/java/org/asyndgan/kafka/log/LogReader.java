@@ -19,7 +19,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.kafka.BrokerSettings;
 import org.asyndgan.kafka.Faults;
 import org.asyndgan.kafka.codec.Topic;
@@ -233,7 +232,6 @@ public final class LogReader implements AutoCloseable {
         long start = start(partition);
         if (offset > start) {
             throw new LogLostException(
-                    ErrorCode.RECORDS_LOST,
                     "Topic " + partition.topic() + " ends before offset " + offset + ", up to which it has been read:"
                             + " it was deleted and recreated, or has lost its latest records. Start a new run.");
         }

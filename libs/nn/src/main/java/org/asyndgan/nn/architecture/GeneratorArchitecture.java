@@ -24,7 +24,7 @@ public interface GeneratorArchitecture extends Architecture {
         return new NamedTensors(Map.of());
     }
 
-    /** The root mean square of what a batch's outputs add to their drafts, before clipping; 0 without drafts. */
+    /** The root mean square of what a batch's outputs add to their drafts or class colours, before clipping; 0 for {@link ResnetGenerator}. */
     default double distanceFromDraft(NamedTensors outputs) {
         return 0;
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.protocol.LogLostException;
 
 /** An in-memory topic: an ordered list of records addressed by offset. */
@@ -40,8 +39,7 @@ public final class MemoryTopic<T> {
     /** Returns the record at an offset; throws {@link LogLostException} if it was deleted. */
     T at(long offset) {
         if (offset < start) {
-            throw new LogLostException(
-                    ErrorCode.RECORDS_LOST, "The topic begins at offset " + start + ", not at " + offset + ".");
+            throw new LogLostException("The topic begins at offset " + start + ", not at " + offset + ".");
         }
         return records.get(Math.toIntExact(offset - start));
     }

@@ -59,7 +59,7 @@ class GradientSignsTest {
                     QueriedSite.frozenAfter(0, new Adam(network.parameters(), AdamSettings.GAN)),
                     masks,
                     step -> Collections.nCopies(2, AugmentedSample.unchanged(MEMBER_SAMPLES.get(0))),
-                    WarmUp.NONE);
+                    new WarmUp(0, step -> null));
 
             long revealed = IntStream.range(0, 4)
                     .mapToLong(member -> revealedPixels(site, member))

@@ -225,7 +225,7 @@ class ReferenceStepTest {
                         step -> examples.stream()
                                 .map(AugmentedSample::unchanged)
                                 .toList(),
-                        WarmUp.NONE),
+                        new WarmUp(0, step -> null)),
                 examples);
     }
 

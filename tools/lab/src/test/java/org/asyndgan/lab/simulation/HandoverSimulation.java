@@ -111,8 +111,8 @@ class HandoverSimulation {
         Network network = federation.network.get();
         var generator = new CentralGenerator(RUN, network, new Momentum(network.parameters()));
 
-        RunReplay.Result result = new RunReplay(generator, federation.log.generatorEnd(() -> 0), step -> {})
-                .replay(snapshots, fromSnapshot);
+        RunReplay.Result result =
+                new RunReplay(generator, federation.log.generatorEnd(() -> 0)).replay(snapshots, fromSnapshot);
 
         assertThat(List.of(result.from(), result.to())).containsExactly(from, to);
         assertThat(result.parted()).isEmpty();

@@ -81,7 +81,6 @@ class ReplaySimulation {
     }
 
     private RunReplay.Result replay() {
-        return new RunReplay(simulated.newGenerator(RUN), simulated.log.generatorEnd(() -> 0), step -> {})
-                .replay(snapshots, false);
+        return new RunReplay(simulated.newGenerator(RUN), simulated.log.generatorEnd(() -> 0)).replay(snapshots, false);
     }
 }

@@ -55,7 +55,7 @@ public record Scalars(long step, Map<String, Double> values) {
         Map<String, Double> values = new TreeMap<>();
         for (Score score : scored.scores()) {
             String suffix = score.subset().isEmpty() ? "" : "." + score.subset();
-            values.put("images" + suffix, (double) score.patients());
+            values.put("patients" + suffix, (double) score.patients());
             values.put("dice" + suffix, score.dice());
             values.put("sensitivity" + suffix, score.sensitivity());
             values.put("specificity" + suffix, score.specificity());

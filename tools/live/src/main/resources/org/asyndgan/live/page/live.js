@@ -96,7 +96,7 @@ function showRun() {
   find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} per second` : 'steps';
   const score = run.scores.at(-1);
   find('big-dice').textContent = number(score?.dice ?? null);
-  find('big-dice-label').textContent = (score ? `Dice on ${number(score.images ?? null)} test patients` : 'Dice')
+  find('big-dice-label').textContent = (score ? `Dice on ${number(score.patients ?? null)} test patients` : 'Dice')
     + (run.scores.length > 1 ? `, latest of ${run.scores.length} networks` : '');
   const isOver = run.step >= run.steps;
   const present = run.sites.filter((site) => site.state === (isOver ? 'finished' : 'active'));
@@ -136,7 +136,7 @@ function scoreRows(score, index) {
   return suffixes.map((suffix) => {
     const row = element('tr');
     const network = run.scores.length > 1 ? `network ${index + 1}: ` : '';
-    row.append(element('th', network + (suffix.slice(1) || 'all')), ...['images', 'dice', 'sensitivity', 'specificity', 'hd95'].map(
+    row.append(element('th', network + (suffix.slice(1) || 'all')), ...['patients', 'dice', 'sensitivity', 'specificity', 'hd95'].map(
       (measure) => element('td', number(score[measure + suffix] ?? null))));
     return row;
   });

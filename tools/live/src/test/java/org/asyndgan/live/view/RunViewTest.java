@@ -133,8 +133,8 @@ class RunViewTest {
 
         assertThat(view.summary(START).scores())
                 .containsExactly(
-                        Map.of("images", 5.0, "dice", 0.775, "sensitivity", 1.0, "specificity", 1.0, "hd95", 2.0),
-                        Map.of("images", 33.0, "dice", 0.612, "sensitivity", 1.0, "specificity", 1.0));
+                        Map.of("patients", 5.0, "dice", 0.775, "sensitivity", 1.0, "specificity", 1.0, "hd95", 2.0),
+                        Map.of("patients", 33.0, "dice", 0.612, "sensitivity", 1.0, "specificity", 1.0));
     }
 
     @Test
