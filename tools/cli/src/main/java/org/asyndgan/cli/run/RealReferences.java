@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Progress;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.CaseMemory;
@@ -95,10 +96,10 @@ public record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private String row(List<TrainingSample> examples, RunSettings run) {
         List<Picture.Pair> pairs = new ArrayList<>();
-        for (TrainingSample example : examples) {
+        Progress.forEach("examples matched with real images", examples, example -> {
             Partner real = nearest(example.image());
             pairs.add(new Picture.Pair(real.sample(), example, "real one from " + real.site()));
-        }
+        });
         return Picture.sideBySide(pairs, run);
     }
 
