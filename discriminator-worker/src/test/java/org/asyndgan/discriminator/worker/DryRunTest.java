@@ -48,7 +48,7 @@ class DryRunTest {
                 "file,split,patient\n0.png,train,a\n1.png,train,a\n2.png,train,a\n3.png,train,a\n4.png,train,\n");
 
         assertThat(run(Map.of("asyndgan.site.data", data, "asyndgan.site.accept", "all")))
-                .contains("too few patients to divide them", "The policy ASSUMES 2 patients");
+                .contains("too few patients to check it", "The policy ASSUMES 2 patients");
     }
 
     @Test
