@@ -19,6 +19,9 @@ final class PatientGroups {
      * an anonymiser is taken to have written it. The ids themselves are not kept.
      */
     static List<CaseFiles> byDicomId(List<CaseFiles> cases) {
+        if (cases.stream().allMatch(files -> files.declaredPatient().isPresent())) {
+            return cases;
+        }
         Map<String, List<CaseFiles>> byId = new HashMap<>();
         for (CaseFiles files : cases) {
             if (files.scan().isVolume()) {
