@@ -61,7 +61,7 @@ public class EngineSteps {
         var condition = new GeneratorArchitecture.Condition(
                 masks(size, CLASSES).rows(0, 1),
                 randomTensor(1, size, size.channels()).rows(0, 1),
-                FloatTensor.generate(i -> 1, 1, code, 1, 1, 0),
+                FloatTensor.generate(i -> 1, 1, code, 1, 1),
                 1,
                 0);
         NamedTensors inputs =
