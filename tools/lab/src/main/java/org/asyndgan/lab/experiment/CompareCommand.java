@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
@@ -108,7 +109,11 @@ public final class CompareCommand implements Runnable {
             scores.add(comparison.cached(set, () -> switch (set.kind()) {
                 case REAL_ALL, OWN -> comparison.score(set, List.of(), progress);
                 case FEDAVG -> FederatedTraining.score(run, comparison, progress);
-                case DRAFT -> comparison.score(set, drafts(folder, data), progress);
+                case DRAFT ->
+                    comparison.score(
+                            set,
+                            drafts(folder, data, (done, total) -> screen.progress("drafts", done, total, "")),
+                            progress);
                 case ASYNDGAN, BOTH -> comparison.score(set, synthetic.samples(), progress);
                 case TUNED_MEAN ->
                     meanOf(
@@ -144,7 +149,7 @@ public final class CompareCommand implements Runnable {
     }
 
     /** Generates the data set again, from the same masks and noise, but with an untrained refiner, which adds nothing. */
-    static List<TrainingSample> drafts(RunFolder folder, LocalData data) {
+    static List<TrainingSample> drafts(RunFolder folder, LocalData data, BiConsumer<Integer, Integer> progress) {
         GeneratorFile file = generator(folder);
         RunSettings run = file.run();
 
@@ -160,6 +165,7 @@ public final class CompareCommand implements Runnable {
                         file.style(one.style().slug()),
                         SyntheticDataset.noise(run, number),
                         sample -> samples.add(SampleFile.encode(sample)));
+                progress.accept(number + 1, cases.size());
             }
         }
         return new LazyList<>(samples.size(), i -> SampleFile.decode(samples.get(i), run));

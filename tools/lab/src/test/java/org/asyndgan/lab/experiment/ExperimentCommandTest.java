@@ -129,7 +129,7 @@ class ExperimentCommandTest {
         run(0, "compare", "--runs=" + folder, "--run=r");
 
         assertThat(run.path().resolve("baselines/unets/draft-seed1.json")).isNotEmptyFile();
-        assertThat(CompareCommand.drafts(run, LocalData.of(run)))
+        assertThat(CompareCommand.drafts(run, LocalData.of(run), (done, total) -> {}))
                 .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
                     assertThat(draft.labels()).isEqualTo(refined.labels());
                     // Three steps of the refiner change an image far less than other noise would.
