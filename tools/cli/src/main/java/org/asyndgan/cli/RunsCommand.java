@@ -40,7 +40,8 @@ public final class RunsCommand implements Runnable {
     private static final Optional<String> SUDO_USER = Optional.ofNullable(System.getenv("SUDO_USER"));
 
     /** How a hospital's staff have called the program. */
-    static final String PROGRAM = SUDO_USER.isPresent() ? "sudo asyndgan" : "asyndgan";
+    static final String PROGRAM =
+            SUDO_USER.isPresent() ? "sudo asyndgan" : System.getProperty("org.asyndgan.launcher", "asyndgan");
 
     @Spec
     private CommandSpec spec;

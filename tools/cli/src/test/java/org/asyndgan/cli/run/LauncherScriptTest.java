@@ -184,6 +184,21 @@ class LauncherScriptTest {
     }
 
     @Test
+    void tellsTheProgramByWhichRelativePathItWasCalled() throws Exception {
+        Files.delete(clone.resolve("pom.xml"));
+        Files.writeString(Files.createDirectory(clone.resolve("lib")).resolve("class-path"), "lib/a.jar");
+        var builder = new ProcessBuilder("bash", "./asyndgan")
+                .directory(clone.toFile())
+                .redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("JDK_JAVA_OPTIONS", "-XshowSettings:properties");
+
+        assertThat(builder.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("org.asyndgan.launcher = ./asyndgan");
+    }
+
+    @Test
     void startsAWorkerWithTheUsersCollector() {
         RunFolder folder = RunFolder.create(clone, "first");
         var launcher = new Launcher(folder, List.of("-XX:+UseG1GC", "-Xlog:gc", "-version"));
