@@ -212,17 +212,16 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         List<Path> files = new ArrayList<>();
         for (Path entry : entries(failures)) {
             try {
-                if (ScanFiles.baseName(entry).isPresent()) {
+                if (VolumeFiles.isAnnotation(entry)) {
+                    skipped.add(relative(entry).toString());
+                } else if (ScanFiles.baseName(entry).isPresent()) {
                     files.add(entry);
                 } else if (!Files.exists(entry)) {
                     failures.add("File " + entry + " is a broken link. Restore its target.");
                 } else if (holdsDicomNames(entry)) {
                     failures.add(entry + " is named like DICOM, but is empty or damaged. Export it again.");
                 } else if (!VolumeFiles.isCompanion(entry)) {
-                    skipped.add(images.toAbsolutePath()
-                            .normalize()
-                            .relativize(entry)
-                            .toString());
+                    skipped.add(relative(entry).toString());
                 }
             } catch (CodedException e) {
                 failures.add(e.getMessage());
@@ -241,7 +240,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
 
     private static boolean holdsDicomNames(Path entry) {
         return (Files.isDirectory(entry) ? Listing.all(entry) : List.of(entry))
-                .stream().anyMatch(file -> Listing.name(file).matches("(?i)[^.].*\\.dcm"));
+                .stream().anyMatch(file -> Listing.name(file).matches("(?i)[^.].*\\.(dcm|ima)"));
     }
 
     /** Checks a picture's size by its header, so that a wrong scale stops the command before any work. */
@@ -347,12 +346,13 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
     }
 
+    private Path relative(Path file) {
+        return images.toAbsolutePath().normalize().relativize(file);
+    }
+
     /** The path of a case's mask below {@link #out}. */
     private Path mask(ScanFiles files) {
-        return images.toAbsolutePath()
-                .normalize()
-                .relativize(files.first())
-                .resolveSibling(files.name() + (files.isVolume() ? ".nii.gz" : ".png"));
+        return relative(files.first()).resolveSibling(files.name() + (files.isVolume() ? ".nii.gz" : ".png"));
     }
 
     /** Creates a unique temporary folder, so that concurrent commands can share the output folder. */

@@ -381,6 +381,21 @@ class PredictionTest {
     }
 
     @Test
+    void skipsADoseReportButNotASeriesOfEmptyFiles() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        scan(2).write(images.resolve("study/series"));
+        String modalityOfAReport = "\b\0`\0\2\0\0\0SR";
+        String implicitSyntax = "\2\0\20\0UI\22\0" + "1.2.840.10008.1.2\0";
+        Files.writeString(
+                Files.createDirectory(images.resolve("study/dose")).resolve("1.dcm"),
+                "\0".repeat(128) + "DICM" + implicitSyntax + modalityOfAReport);
+        Files.createFile(Files.createDirectory(images.resolve("study/lost")).resolve("1.IMA"));
+
+        assertThat(predict().error()).contains("lost", "damaged", "1 of 2 images");
+        assertThat(out.resolve("study/series.nii.gz")).exists();
+    }
+
+    @Test
     void refusesASeriesWhoseLastSliceIsDamaged() throws IOException {
         learn(ofVolumes("CT"), 0);
         Path series = scan(4).write(images.resolve("series"));

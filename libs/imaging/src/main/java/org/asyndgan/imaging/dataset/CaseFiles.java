@@ -30,9 +30,17 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
         return new CaseFiles(scan, label, split, metadata, other);
     }
 
+    CaseFiles withDeclaredPatient(String patient) {
+        return withPatient("patient", patient);
+    }
+
     CaseFiles withDicomPatient(String patient) {
+        return withPatient(DICOM_PATIENT, patient);
+    }
+
+    private CaseFiles withPatient(String column, String patient) {
         Map<String, String> more = new HashMap<>(metadata);
-        more.put(DICOM_PATIENT, patient);
+        more.put(column, patient);
         return new CaseFiles(scan, label, split, more, patient);
     }
 

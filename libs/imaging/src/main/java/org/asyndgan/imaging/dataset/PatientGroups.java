@@ -16,7 +16,7 @@ final class PatientGroups {
 
     /**
      * Joins each DICOM series without a patient in the manifest to the others with its PatientID. If all have the same id,
-     * an anonymiser is taken to have written it. The ids themselves are not kept.
+     * or several patients of the manifest have it, an anonymiser is taken to have written it. The ids themselves are not kept.
      */
     static List<CaseFiles> byDicomId(List<CaseFiles> cases) {
         if (cases.stream().allMatch(files -> files.declaredPatient().isPresent())) {
@@ -33,6 +33,7 @@ final class PatientGroups {
         if (byId.size() < 2) {
             return cases;
         }
+        byId.values().removeIf(own -> declaredPatients(own).size() > 1);
         var groups = new PatientGroups();
         byId.values().forEach(own -> own.forEach(files -> groups.join(own.get(0), files)));
         Set<CaseFiles> identified = byId.values().stream().flatMap(List::stream).collect(Collectors.toSet());
@@ -46,6 +47,27 @@ final class PatientGroups {
                     String patient = declared.getOrDefault(groups.of(files), groups.of(files));
                     return identified.contains(files) ? files.withDicomPatient(patient) : files.inGroup(patient);
                 })
+                .toList();
+    }
+
+    /** Gives a case without a patient in the manifest that of the cases whose names show the same person, if they agree. */
+    static List<CaseFiles> byName(List<CaseFiles> cases) {
+        Map<String, List<String>> declared = cases.stream()
+                .collect(Collectors.groupingBy(
+                        files -> PatientNames.patientIn(files.name()),
+                        Collectors.collectingAndThen(Collectors.toList(), PatientGroups::declaredPatients)));
+        return cases.stream()
+                .map(files -> {
+                    List<String> patients = declared.get(PatientNames.patientIn(files.name()));
+                    return patients.size() == 1 ? files.withDeclaredPatient(patients.get(0)) : files;
+                })
+                .toList();
+    }
+
+    private static List<String> declaredPatients(List<CaseFiles> cases) {
+        return cases.stream()
+                .flatMap(files -> files.declaredPatient().stream())
+                .distinct()
                 .toList();
     }
 

@@ -61,8 +61,8 @@ final class SiteScanner {
                                     .map(SiteScanner::howToConvert)
                                     .orElse(". The supported formats are " + ScanFiles.FORMATS + "."));
         }
-        List<CaseFiles> found = NearDuplicates.grouped(
-                PatientGroups.byDicomId(manifest.isPresent() ? listed(called, manifest.get()) : paired()));
+        List<CaseFiles> found = NearDuplicates.grouped(PatientGroups.byDicomId(
+                manifest.isPresent() ? PatientGroups.byName(listed(called, manifest.get())) : paired()));
         Set<String> tested = heldOut.of(
                 found.stream()
                         .filter(files -> files.split() == null)

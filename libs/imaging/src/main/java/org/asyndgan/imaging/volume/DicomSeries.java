@@ -31,6 +31,8 @@ final class DicomSeries {
     /** Slice gaps that exceed the smallest by more than this fraction are reported. */
     private static final double UNEVEN = 0.1;
 
+    private static final Set<String> ANNOTATIONS = Set.of("SR", "PR", "KO", "DOC", "REG", "RTSTRUCT", "RTPLAN");
+
     /** A folder with one series, or a single slice in a .dcm file. */
     static final VolumeFormat FORMAT = new VolumeFormat() {
         @Override
@@ -64,6 +66,19 @@ final class DicomSeries {
         } catch (CodedException e) {
             // Loading the case will fail, and explain why.
             return Optional.empty();
+        }
+    }
+
+    /** Whether all files of a series are reports, contours or other objects that have no pixels. */
+    static boolean isAnnotation(Path entry) {
+        try {
+            return FORMAT.baseName(entry).isPresent()
+                    && files(entry)
+                            .allMatch(file -> ANNOTATIONS.contains(
+                                    DicomFile.read(file).text(Element.MODALITY).orElse("")));
+        } catch (CodedException e) {
+            // Loading the series will fail, and explain why.
+            return false;
         }
     }
 
@@ -119,9 +134,9 @@ final class DicomSeries {
         }
     }
 
-    /** What the files of one series have in common: a DICOM extension, or else the name without its numbers. */
+    /** What the files of one series have in common: a DICOM extension, or else the name without its decimal or hexadecimal numbers. */
     private static String namePattern(String name) {
-        return name.matches("(?i).*\\.(dcm|ima)") ? ".dcm" : name.replaceAll("\\d+", "0");
+        return name.matches("(?i).*\\.(dcm|ima)") ? ".dcm" : name.replaceAll("[\\p{XDigit}-]{8,}|\\d+", "0");
     }
 
     private void requireOneSeries() {

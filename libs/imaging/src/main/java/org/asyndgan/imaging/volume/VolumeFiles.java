@@ -39,6 +39,11 @@ public final class VolumeFiles {
         return DicomSeries.patientId(entry);
     }
 
+    /** Returns whether the entry is a DICOM series without pixels, such as a dose report. */
+    public static boolean isAnnotation(Path entry) {
+        return DicomSeries.isAnnotation(entry);
+    }
+
     /** Returns whether the entry is a folder with one volume file per organ, as TotalSegmentator writes. */
     public static boolean isSegmentFolder(Path entry) {
         return !segmentFiles(entry).isEmpty();
