@@ -83,6 +83,8 @@ def percentile_window(volume):
 
 def normalise(volume, channel):
     """Maps a channel to [-1, 1] by its rule, such as T1:percentile, CT:-160..240 or PET:fixed:0..20."""
+    if np.nanmin(volume) == np.nanmax(volume):  # A constant channel counts as missing.
+        return np.full(volume.shape, -1.0)
     rule = "-160..240" if channel.upper() == "CT" else channel.split(":")[-1]
     if ".." not in rule:
         return np.interp(volume, percentile_window(volume), [-1, 1])
@@ -127,6 +129,8 @@ def predict(network, mask, *files):
         sys.exit(f"This example needs a network for volumes, and one file for each of {settings['channels']}.")
     wanted = nib.orientations.axcodes2ornt(ORIENTATIONS[settings["plane"]])
     stored = [nib.squeeze_image(nib.load(file)) for file in files]
+    if not all(scan.header["qform_code"] or scan.header["sform_code"] for scan in stored):
+        sys.exit("The scan has no orientation. Use asyndgan segment --predict.")
     scans = [scan.as_reoriented(nib.orientations.ornt_transform(nib.io_orientation(scan.affine), wanted)) for scan in stored]
     unit = stored[0].header.get_xyzt_units()[0]
     spacing = nib.affines.voxel_sizes(scans[0].affine) * {"meter": 1000, "micron": 0.001}.get(unit, 1)

@@ -18,6 +18,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,18 @@ class PyTorchExampleTest {
                         .filter(p -> !expected.get(p).equals(found.get(p)))
                         .count())
                 .isLessThan(5);
+    }
+
+    @Test
+    void showsAConstantChannelAsBlack() throws Exception {
+        String script =
+                """
+                import runpy, numpy
+                normalise = runpy.run_path("../../infra/pytorch/predict.py")["normalise"]
+                assert (normalise(numpy.zeros((3, 3, 3)), "T1") == -1).all()
+                """;
+
+        assertThat(python("-c", script)).isEmpty();
     }
 
     /** Returns the output if Python fails. */
