@@ -2,9 +2,9 @@
 #   docker compose -f infra/docker-compose.yml up          (or docker-compose, version 1.29)
 # The results are the generator file in the volume "results", and a scored segmentation model in the volume "segmenter".
 # All state is in volumes and survives a restart.
-# JAVA_OPTS sets JVM options for every worker, STEPS, SAMPLES and SEGMENTATION_STEPS shorten the run, UNCHECKED=true accepts
-# the useless images of a very short one, and LOG_FORMAT=text gives
-# readable logs. A run's settings are immutable, so choose a new RUN_NAME when you change the steps.
+# JAVA_OPTS sets JVM options for every worker, and LOG_FORMAT=text gives readable logs.
+# STEPS, SITE_STEPS, SAMPLES and SEGMENTATION_STEPS shorten the run; UNCHECKED=true accepts the useless images of a very short one.
+# A run's settings are immutable, so choose a new RUN_NAME when you change the steps.
 # Sites automatically approve runs within their policy. With APPROVAL=manual, this prints the command to approve one:
 #   docker compose -f infra/docker-compose.yml exec site-tissue /app/asyndgan runs show demo
 #
@@ -134,6 +134,7 @@ services:
       - --image-channels=R,G,B
       # A small draft and data set, as in the demo.
       - --draft-width=16
+      - --draft-site-steps=${SITE_STEPS:-150}
       - --draft-unchecked=${UNCHECKED:-false}
       - --generator-samples=${SAMPLES:-300}
       # Sites on one machine are equally fast. Omit this flag for remote sites.

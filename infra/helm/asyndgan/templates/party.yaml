@@ -15,8 +15,10 @@
   {{- $_ := set $volumes "state" .Values.state }}
   {{- $_ := set $flags "state" "/state" }}
 {{- end }}
-{{- with get (dict "site" "data" "segment" "test") $party }}
+{{- if eq $party "site" }}
   {{- $_ := required "This party reads real images; set data.claim to the volume claim that holds them." $.Values.data.claim }}
+{{- end }}
+{{- with and .Values.data.claim (get (dict "site" "data" "segment" "test") $party) }}
   {{- $_ := set $flags . (print "/data/" $.Values.data.folder | clean) }}
 {{- end }}
 {{- if eq $party "generator" }}

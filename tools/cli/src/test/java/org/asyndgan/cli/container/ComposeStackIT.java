@@ -320,6 +320,7 @@ class ComposeStackIT {
     private String run(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("STEPS", Integer.toString(STEPS));
+        builder.environment().put("SITE_STEPS", "10");
         builder.environment().put("SAMPLES", "20");
         builder.environment().put("LOG_FORMAT", "text");
         builder.environment().put("UNCHECKED", "true");
