@@ -28,7 +28,6 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.Drawing;
@@ -87,7 +86,7 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
         }
         if (!unsearched.isEmpty()) {
             gaps.add("Look at these cases before you share them, because they have other units or a larger field"
-                    + " than the run: " + Listing.some(unsearched) + ".");
+                    + " than the run: " + String.join(", ", unsearched) + ".");
         }
         // In an intact data set, each copy is found in both places.
         var found = new DatasetCopies(synthetic.size(), Math.max(inSamples.size(), inFiles.size()), gaps, folder);
