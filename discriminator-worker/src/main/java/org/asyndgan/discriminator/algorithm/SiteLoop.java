@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.algorithm;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -75,7 +76,7 @@ public final class SiteLoop {
      * Creates a loop; call {@link #recover} before polling.
      *
      * @param session a random id, regenerated whenever the worker starts
-     * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
+     * @param sendsRealScores whether losses and scores of real images leave the site
      * @param nanoTime monotonic clock, used only to measure computing times
      * @throws IllegalArgumentException if the site has answered from another denoiser
      */
@@ -332,12 +333,12 @@ public final class SiteLoop {
         }
     }
 
-    private void send(SyntheticBatch batch, SiteGradient untimed, long startNanos) {
-        SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - startNanos) / 1_000_000);
+    private void send(SyntheticBatch batch, SiteGradient gradient, long startNanos) {
+        Duration computeTime = Duration.ofNanos(nanoTime.getAsLong() - startNanos);
         observer.sending();
         outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
         logged = position;
-        observer.answered(batch, gradient);
+        observer.answered(batch, gradient, computeTime);
         responderFor(batch).learnAhead();
     }
 

@@ -269,10 +269,8 @@ final class DryRun {
                         + " run has "
                         + counted(run.steps(), "step") + ".",
                 properties.sendRealScores()
-                        ? "It also sends the losses and scores of its real images, and its compute times"
-                                + " (send-real-scores)."
-                        : "It does not send the losses and scores of its real images, or its compute times: these"
-                                + " fields stay empty.",
+                        ? "It also sends the losses and scores of its real images (send-real-scores)."
+                        : "It does not send the losses and scores of its real images: these fields stay empty.",
                 switch (properties.copyCheck()) {
                     case PAUSE ->
                         "If a synthetic image copies a real one, it pauses and notifies the centre, without"

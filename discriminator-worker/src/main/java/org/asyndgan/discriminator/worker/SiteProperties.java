@@ -35,8 +35,7 @@ public record SiteProperties(
         @Flag("Trains no denoiser and answers no draft batches. The site takes part with its discriminator alone.")
                 @Bindable(defaultValue = "false")
                 boolean withholdDenoiser,
-        @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
-                boolean sendRealScores,
+        @Flag("Also sends losses and scores of real images.") @Bindable(defaultValue = "false") boolean sendRealScores,
         @Flag("What the site does if a synthetic image copies a real one.") @Bindable(defaultValue = "PAUSE")
                 CopyCheck.Mode copyCheck) {
 

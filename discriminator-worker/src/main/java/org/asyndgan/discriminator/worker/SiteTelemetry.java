@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -151,7 +152,7 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     @Override
-    public void answered(SyntheticBatch batch, SiteGradient gradient) {
+    public void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {
         answers++;
         if (batch.isDraft()) {
             event(DENOISED)
@@ -169,7 +170,7 @@ final class SiteTelemetry implements SiteObserver {
         Map<String, Double> all = new TreeMap<>(ofSynthetic);
         all.put("discriminatorLoss", report.discriminatorLoss().orElseThrow());
         all.put("realScore", report.realScore().orElseThrow());
-        all.put("computeMillis", (double) report.computeMillis().orElseThrow());
+        all.put("computeMillis", (double) computeTime.toMillis());
 
         Telemetry.Event event = event(ANSWERED).step(batch.generatedBy().step()).local("batch", batch.id());
         all.forEach(event::local);

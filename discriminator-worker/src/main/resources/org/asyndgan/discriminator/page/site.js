@@ -290,7 +290,7 @@ function showWire() {
     ['Outgoing: denoised batches', number(site.draftBatches), 'answers of the denoiser, for the draft; see --withhold-denoiser'],
     ['Outgoing: gradients', number(site.batches - site.draftBatches), 'how each synthetic image should change, one per batch'],
     ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids, image sizes, patients per class (up to five) and, for volumes, their order unless --withhold-slice-order is set'],
-    ['Outgoing: losses on real images', scores, 'with their scores and compute times; set by --send-real-scores'],
+    ['Outgoing: losses on real images', scores, 'with their scores; set by --send-real-scores'],
     ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
     ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],
     ['Kept on site: real images', number(facts.trainingImages), 'with file names and patient ids'],

@@ -76,7 +76,6 @@ class DraftAnswersTest {
         assertThat(answer.gradient().isFinite()).isTrue();
         assertThat(answer.report().discriminatorSteps()).isEqualTo(1);
         assertThat(answer.report().discriminatorLoss()).isEmpty();
-        assertThat(answer.report().computeMillis()).isEmpty();
     }
 
     @Test

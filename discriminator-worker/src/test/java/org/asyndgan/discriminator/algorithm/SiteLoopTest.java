@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +40,7 @@ class SiteLoopTest {
     private final Log log = new Log();
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<SiteReport> seen = new ArrayList<>();
+    private final List<Duration> computeTimes = new ArrayList<>();
     private final List<String> reported = new ArrayList<>();
     private boolean sendsRealScores;
     private long nanos;
@@ -61,11 +63,10 @@ class SiteLoopTest {
         SiteReport sent = ((SiteGradient) log.sent.get(0)).report();
         assertThat(sent.discriminatorLoss()).isEmpty();
         assertThat(sent.realScore()).isEmpty();
-        assertThat(sent.computeMillis()).isEmpty();
         assertThat(sent.discriminatorSteps()).isEqualTo(1);
         assertThat(seen.get(0).discriminatorLoss()).isPresent();
         assertThat(seen.get(0).realScore()).isPresent();
-        assertThat(seen.get(0).computeMillis()).hasValue(3);
+        assertThat(computeTimes).containsExactly(Duration.ofMillis(3));
     }
 
     @Test
@@ -378,8 +379,9 @@ class SiteLoopTest {
             }
 
             @Override
-            public void answered(SyntheticBatch batch, SiteGradient gradient) {
+            public void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {
                 seen.add(gradient.report());
+                computeTimes.add(computeTime);
             }
 
             @Override

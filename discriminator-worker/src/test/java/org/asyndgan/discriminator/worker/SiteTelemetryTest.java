@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.CodedException;
@@ -42,7 +43,8 @@ class SiteTelemetryTest {
                 .answered(
                         new SyntheticBatch(batch, GeneratorVersion.INITIAL, List.of(new MaskUse("mask", 0)), image),
                         new SiteGradient(
-                                batch, GeneratorVersion.INITIAL, image, new SiteReport(0.25, 0.5, 0.75, 0.125, 1, 3)));
+                                batch, GeneratorVersion.INITIAL, image, new SiteReport(0.25, 0.5, 0.75, 0.125, 1)),
+                        Duration.ofMillis(3));
 
         assertThat(meters.get("asyndgan.site.score").tag("of", "fake").gauge().value())
                 .isEqualTo(0.125);

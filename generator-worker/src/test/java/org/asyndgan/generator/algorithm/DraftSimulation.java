@@ -687,7 +687,7 @@ class DraftSimulation {
                                 ? truth(i % MASK.size()) + error.applyAsDouble(batch)
                                 : pullToGrey * batch.images().at(i),
                         batch.images().shape());
-                var report = new SiteReport(0, 0, 0, 0, 1, 0);
+                var report = new SiteReport(0, 0, 0, 0, 1);
                 end.answer(new SiteGradient(batch.id(), batch.generatedBy(), values, report), delivery.offset() + 1);
             }
         }

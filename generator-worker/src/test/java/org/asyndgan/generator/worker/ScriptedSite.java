@@ -92,7 +92,7 @@ final class ScriptedSite implements WorkerRole {
                 return 0;
             }
             polls = 0;
-            SiteReport report = new SiteReport(0.5, 0.5, 0.5, 0.5, 1, 1);
+            SiteReport report = new SiteReport(0.5, 0.5, 0.5, 0.5, 1);
             link.answer(
                     new SiteGradient(batch.id(), batch.generatedBy(), batch.images(), report),
                     waiting.remove().offset() + 1);

@@ -14,10 +14,6 @@ import org.asyndgan.base.FloatTensor;
 public record SiteGradient(BatchId batch, GeneratorVersion generatedBy, FloatTensor gradient, SiteReport report)
         implements SiteAnswer {
 
-    public SiteGradient withComputeMillis(long millis) {
-        return new SiteGradient(batch, generatedBy, gradient, report.withComputeMillis(millis));
-    }
-
     /** Returns a copy whose report is {@link SiteReport#withoutRealImages}. */
     public SiteGradient withoutRealImages() {
         return new SiteGradient(batch, generatedBy, gradient, report.withoutRealImages());

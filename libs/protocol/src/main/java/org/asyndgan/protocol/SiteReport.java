@@ -1,7 +1,6 @@
 package org.asyndgan.protocol;
 
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 
 /**
  * The losses and scores that a site sends with each gradient.
@@ -13,45 +12,31 @@ import java.util.OptionalLong;
  * @param realScore mean of sigmoid(logit) over the real patches, in [0, 1]; depends on real images
  * @param fakeScore mean of sigmoid(logit) over the fake patches, in [0, 1]
  * @param discriminatorSteps the number of gradients that the site has computed, including this one
- * @param computeMillis wall time of this answer's computation and copy check, which depends on the real images
  */
 public record SiteReport(
         OptionalDouble discriminatorLoss,
         double adversarialLoss,
         OptionalDouble realScore,
         double fakeScore,
-        long discriminatorSteps,
-        OptionalLong computeMillis) {
+        long discriminatorSteps) {
 
     public SiteReport(
             double discriminatorLoss,
             double adversarialLoss,
             double realScore,
             double fakeScore,
-            long discriminatorSteps,
-            long computeMillis) {
+            long discriminatorSteps) {
         this(
                 OptionalDouble.of(discriminatorLoss),
                 adversarialLoss,
                 OptionalDouble.of(realScore),
                 fakeScore,
-                discriminatorSteps,
-                OptionalLong.of(computeMillis));
-    }
-
-    SiteReport withComputeMillis(long millis) {
-        return new SiteReport(
-                discriminatorLoss, adversarialLoss, realScore, fakeScore, discriminatorSteps, OptionalLong.of(millis));
+                discriminatorSteps);
     }
 
     /** A copy without the values that depend on real images. */
     public SiteReport withoutRealImages() {
         return new SiteReport(
-                OptionalDouble.empty(),
-                adversarialLoss,
-                OptionalDouble.empty(),
-                fakeScore,
-                discriminatorSteps,
-                OptionalLong.empty());
+                OptionalDouble.empty(), adversarialLoss, OptionalDouble.empty(), fakeScore, discriminatorSteps);
     }
 }

@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
@@ -97,8 +96,7 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
         }
         Denoised denoised = denoise(batch);
         FloatTensor known = loaded.orElseThrow().denoiser().whereKnown(denoised.images(), denoised.noisy(), Float.NaN);
-        var report =
-                new SiteReport(OptionalDouble.empty(), 0, OptionalDouble.empty(), 0, ++answers, OptionalLong.empty());
+        var report = new SiteReport(OptionalDouble.empty(), 0, OptionalDouble.empty(), 0, ++answers);
         return new SiteGradient(batch.id(), batch.generatedBy(), known, report);
     }
 

@@ -134,8 +134,7 @@ public final class SiteDiscriminator implements Responder {
 
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
-        var report = new SiteReport(
-                ownLoss, adversarial.value(), onReal.realness(), onFake.realness(), answers, /* computeMillis= */ 0);
+        var report = new SiteReport(ownLoss, adversarial.value(), onReal.realness(), onFake.realness(), answers);
         return new SiteGradient(batch.id(), batch.generatedBy(), gradient, report);
     }
 

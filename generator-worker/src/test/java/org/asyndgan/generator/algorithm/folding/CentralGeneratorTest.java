@@ -178,6 +178,6 @@ public class CentralGeneratorTest {
 
     static SiteGradient gradient(BatchId batch, long step, float... values) {
         FloatTensor tensor = FloatTensor.of(values, values.length, 1, 1, 1);
-        return new SiteGradient(batch, new GeneratorVersion(1, step), tensor, new SiteReport(0, 0, 0, 0, 1, 1));
+        return new SiteGradient(batch, new GeneratorVersion(1, step), tensor, new SiteReport(0, 0, 0, 0, 1));
     }
 }

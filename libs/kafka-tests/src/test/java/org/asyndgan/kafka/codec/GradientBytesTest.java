@@ -93,7 +93,7 @@ class GradientBytesTest {
 
     private static TensorField encode(FloatTensor gradient, BatchId batch) {
         return PixelCodec.encode(
-                new SiteGradient(batch, GeneratorVersion.INITIAL, gradient, new SiteReport(0, 0, 0, 0, 0, 0)));
+                new SiteGradient(batch, GeneratorVersion.INITIAL, gradient, new SiteReport(0, 0, 0, 0, 0)));
     }
 
     private static FloatTensor decode(TensorField tensor) {

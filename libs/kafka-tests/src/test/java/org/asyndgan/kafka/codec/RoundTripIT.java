@@ -157,7 +157,7 @@ class RoundTripIT {
         FloatTensor values = FloatTensor.generate(
                 i -> i / 256 % 3 == 0 || i % 256 % 7 == 0 ? Float.NaN : denoised.at(i), denoised.shape());
         var answer = new SiteGradient(
-                new BatchId(MERCY, 3), generatedBy, values, new SiteReport(0, 0, 0.5, 0.5, 0, 1).withoutRealImages());
+                new BatchId(MERCY, 3), generatedBy, values, new SiteReport(0, 0, 0.5, 0.5, 0).withoutRealImages());
 
         SiteGradient expected = EightBitGradient.rounded(answer);
 
@@ -177,10 +177,7 @@ class RoundTripIT {
             @ForAll("scores") double score,
             @ForAll("images") FloatTensor values) {
         SiteGradient gradient = new SiteGradient(
-                new BatchId(MERCY, number),
-                generatedBy,
-                values,
-                new SiteReport(loss, -loss, score, 1 - score, number, number / 2));
+                new BatchId(MERCY, number), generatedBy, values, new SiteReport(loss, -loss, score, 1 - score, number));
 
         for (SiteGradient sent : List.of(gradient, gradient.withoutRealImages())) {
             assertThat(sent(topics.gradients(MERCY), new PositionedAnswer(sent, number)))

@@ -152,7 +152,7 @@ class SchemaRegistryIT {
                 new BatchId(MERCY, 1),
                 GeneratorVersion.INITIAL,
                 FloatTensor.zeros(1, 1, 16, 16),
-                new SiteReport(1, 1, 0.5, 0.5, 1, 1));
+                new SiteReport(1, 1, 0.5, 0.5, 1));
 
         changeEachByte(MASKS, MASK);
         changeEachByte(TOPICS.gradients(MERCY), new PositionedAnswer(gradient, 2));

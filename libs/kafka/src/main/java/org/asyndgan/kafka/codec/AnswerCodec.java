@@ -1,7 +1,6 @@
 package org.asyndgan.kafka.codec;
 
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.SiteAnswer;
 import org.asyndgan.protocol.SiteGradient;
@@ -62,21 +61,18 @@ record AnswerCodec(PixelCodec patches, PixelCodec drafts, SiteId site)
                 report.adversarialLoss(),
                 report.realScore().isPresent() ? report.realScore().getAsDouble() : null,
                 report.fakeScore(),
-                report.discriminatorSteps(),
-                report.computeMillis().isPresent() ? report.computeMillis().getAsLong() : null);
+                report.discriminatorSteps());
     }
 
     private static SiteReport report(GradientField gradient) {
         Double loss = gradient.getDiscriminatorLoss();
         Double realScore = gradient.getRealScore();
-        Long millis = gradient.getComputeMillis();
         return new SiteReport(
                 loss == null ? OptionalDouble.empty() : OptionalDouble.of(Fields.finite("discriminatorLoss", loss)),
                 Fields.finite("adversarialLoss", gradient.getAdversarialLoss()),
                 realScore == null ? OptionalDouble.empty() : OptionalDouble.of(score("realScore", realScore)),
                 score("fakeScore", gradient.getFakeScore()),
-                Fields.atLeast(0, "discriminatorSteps", gradient.getDiscriminatorSteps()),
-                millis == null ? OptionalLong.empty() : OptionalLong.of(Fields.atLeast(0, "computeMillis", millis)));
+                Fields.atLeast(0, "discriminatorSteps", gradient.getDiscriminatorSteps()));
     }
 
     private static double score(String field, double score) {

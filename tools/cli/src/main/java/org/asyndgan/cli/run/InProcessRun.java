@@ -1,5 +1,6 @@
 package org.asyndgan.cli.run;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ public final class InProcessRun {
     private static SiteObserver checking(LocalSite site, CopyCheck check) {
         return new SiteObserver() {
             @Override
-            public void answered(SyntheticBatch batch, SiteGradient gradient) {
+            public void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {
                 check.check(batch.isDraft() ? site.denoiser().revealedBy(batch) : batch);
             }
         };

@@ -147,7 +147,7 @@ final class TimedFederation {
         busyUntil.put(site.id(), at);
         var gradient = FloatTensor.of(new float[] {(float) site.gradient().applyAsDouble(batch)}, 1, 1, 1, 1);
         answers.add(new Due(
-                at, new SiteGradient(batch.id(), batch.generatedBy(), gradient, new SiteReport(0, 0, 0, 0, 0, 0))));
+                at, new SiteGradient(batch.id(), batch.generatedBy(), gradient, new SiteReport(0, 0, 0, 0, 0))));
     }
 
     List<Fold> folds() {
