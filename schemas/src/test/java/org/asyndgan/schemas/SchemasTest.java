@@ -1,7 +1,6 @@
 package org.asyndgan.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +50,6 @@ class SchemasTest {
     @Test
     void isForwardAndBackwardCompatibleWithEveryRelease() throws IOException {
         Map<String, Schema> now = schemas(CURRENT);
-        assumeTrue(Files.isDirectory(RELEASED), "No version has been released since compatibility with 0.4.0 ended");
         for (Path release : files(RELEASED).toList()) {
             schemas(release).forEach((name, then) -> {
                 assertThat(problems(now.get(name), then))
