@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import readline from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
 
 /** Console errors that are expected while a test stops the server. */
@@ -29,13 +30,19 @@ export class Browser {
     assert.ok(!done, 'the test is gone');
   }
 
-  async open(options) {
+  /** Opens the page. Each of its requests for data waits for `latency` milliseconds; the other options are Playwright's. */
+  async open({ latency = 1000, ...options } = {}) {
     const context = await this.chrome.newContext({ viewport: { width: 1280, height: 900 }, ...options });
     const page = await context.newPage();
     page.on('console', (message) => {
       if (message.type() === 'error' && !away.test(message.text())) this.errors.push(message.text());
     });
     page.on('pageerror', (error) => this.errors.push(String(error)));
+    // A slow network, so that an assertion that does not wait for its data fails every time, and not only on a busy machine.
+    await page.route('**/api/**', async (route) => {
+      if (route.request().resourceType() === 'fetch') await sleep(latency);
+      await route.continue();
+    });
     await page.goto(this.url);
     return page;
   }

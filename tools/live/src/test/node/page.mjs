@@ -3,11 +3,17 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Browser } from './browser.mjs';
 
-/** Waits until all images and the run's state have loaded, so that screenshots show the complete page. */
+/** Waits until all images, the charts and the run's state have loaded, so that screenshots show the complete page. */
 async function shown(page) {
+  await charted(page);
   await browser.widths(page, 'main img');
   await page.evaluate(() => scrollTo(0, 0));
   await browser.until(page, () => /last event/.test(document.querySelector('#age').textContent));
+}
+
+/** Waits for both charts, whose data the page requests after the run's state. */
+function charted(page) {
+  return browser.until(page, () => document.querySelector('#chart canvas') && document.querySelector('#dice-chart canvas'));
 }
 
 const [, , kind, url] = process.argv;
@@ -25,6 +31,7 @@ async function showsARun() {
   assert.match(await browser.text(page, '#sites'), /charite\s+active/);
 
   assert.equal(await page.locator('#strip .probe').count(), 4);
+  await charted(page);
   assert.equal(await page.locator('#chart canvas').count(), 1);
   assert.equal(await browser.text(page, '#legend'), 'label 255');
   assert.equal(await page.locator('#legend span').evaluate((swatch) => swatch.style.background), 'rgb(230, 159, 0)');
@@ -49,6 +56,7 @@ async function showsARun() {
   await browser.until(page, () => document.querySelector('.cell.swipe .after'));
   await page.locator('#zoom').selectOption('4');
   await page.reload();
+  await charted(page);
   await browser.until(page, () => document.querySelector('#step')?.value === '250');
   assert.equal(await page.locator('.cell.swipe').count(), 4);
   assert.deepEqual(await browser.widths(page, '#strip img'), [64]);
@@ -102,20 +110,20 @@ async function showsARun() {
   await shown(page);
   await page.screenshot({ path: `${browser.screenshots}/live-light.png`, fullPage: true, clip: { x: 0, y: 0, width: 1280, height: 1330 } });
   const dark = await browser.open({ colorScheme: 'dark' });
-  await browser.until(dark, () => document.querySelectorAll('#strip .probe').length === 4 && document.querySelector('#chart canvas'));
+  await browser.until(dark, () => document.querySelectorAll('#strip .probe').length === 4);
   await shown(dark);
   await browser.checkAccessibility(dark);
   await dark.screenshot({ path: `${browser.screenshots}/live-dark.png`, fullPage: true, clip: { x: 0, y: 0, width: 1280, height: 1750 } });
   const phone = await browser.open({ viewport: { width: 390, height: 844 }, deviceScaleFactor: 2 });
   await browser.until(phone, () => document.querySelectorAll('#strip .probe').length === 4);
-  await browser.checkWidth(phone);
   await shown(phone);
+  await browser.checkWidth(phone);
   await phone.screenshot({ path: `${browser.screenshots}/live-phone.png` });
 }
 
 /** Logs the page load time and the latency of the first slider move, in milliseconds. */
 async function visit() {
-  const page = await browser.open();
+  const page = await browser.open({ latency: 0 });
   await browser.until(page, () => document.querySelectorAll('#sites tbody tr').length === 300
     && document.querySelector('#chart canvas') && document.querySelectorAll('#strip .probe').length === 8);
   // The page responds to input: no long task blocks it.
