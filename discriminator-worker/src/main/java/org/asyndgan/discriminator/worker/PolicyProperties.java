@@ -18,7 +18,7 @@ public record PolicyProperties(
                         + " centre may see.")
                 @Bindable(defaultValue = "MANUAL")
                 Approval approval,
-        @Flag("Minimum number of patients required to join a run. Without any patient ids, images are" + " counted.")
+        @Flag("Minimum number of training patients required to join a run; test patients do not count.")
                 @Bindable(defaultValue = "10")
                 @Min(1)
                 int minPatients,

@@ -152,7 +152,7 @@ final class SitePolicy {
         if (approval() != Approval.DANGEROUSLY_UNCHECKED && patients < properties.minPatients()) {
             throw new CodedException(
                     ErrorCode.TOO_FEW_PATIENTS,
-                    "The site has fewer patients than its policy requires (--min-patients).");
+                    "The site has fewer training patients than its policy requires (--min-patients).");
         }
     }
 

@@ -44,7 +44,7 @@ import org.asyndgan.nn.network.LearningRate;
  */
 public record RunSettings(
         @Help("Name of the run") String name,
-        @Help("Random seed; does not affect the sites' secret random numbers") long seed,
+        @Help("Random seed; in a federation, it does not affect the sites' secrets") long seed,
         @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
         @Help("Number of generator training steps, including those of the draft") long steps,
         @Help("Number of images in each batch for a site's discriminator") int batchSize,

@@ -20,8 +20,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                     List.of(
                             new Entry(SiteCommand.class, "take part in a federation's runs"),
                             new Entry(RunsCommand.class, "approve, decline or pause them"),
-                            new Entry(DatasetCommand.class, "download the synthetic data set"),
-                            new Entry(EvaluateCommand.class, "measure what it is worth on your patients"),
+                            new Entry(EvaluateCommand.class, "test a synthetic data set on your patients"),
                             new Entry(AuditCommand.class, "measure what attacks can learn about your patients"))),
             new CommandGroup(
                     "At the centre",
@@ -30,6 +29,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(RegistryProxyCommand.class, "protect its schema registry"),
                             new Entry(PlanCommand.class, "write a run file from the sites' profiles"),
                             new Entry(GeneratorCommand.class, "start or resume a run"),
+                            new Entry(DatasetCommand.class, "download the synthetic data set"),
                             new Entry(SegmentCommand.class, "train and score a U-Net, or predict masks"),
                             new Entry(LiveCommand.class, "serve a run's dashboard"),
                             new Entry(ReplayCommand.class, "verify a run from its log"),
