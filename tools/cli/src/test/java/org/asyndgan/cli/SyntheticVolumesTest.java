@@ -160,7 +160,7 @@ class SyntheticVolumesTest {
         SyntheticFolder export = export(published);
 
         assertThat(labelsIn(export.path())).hasSize(12).doesNotHaveDuplicates().isSubsetOf(realLabels());
-        assertThat(export.nnUNet(export.run())).contains("3d_fullres");
+        assertThat(export.nnUNet(export.run())).contains(" -c 2d ", " 2d all");
         assertThat(export.path().resolve("README.md"))
                 .content()
                 .contains(
@@ -234,7 +234,6 @@ class SyntheticVolumesTest {
                 export(train(sites.get(0).withoutSliceOrder(), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
 
         assertThat(export.samples()).hasSize(96);
-        assertThat(export.nnUNet(export.run())).doesNotContain("3d_fullres");
         assertThat(export.path().resolve("README.md")).content().contains("train only 2d networks");
     }
 

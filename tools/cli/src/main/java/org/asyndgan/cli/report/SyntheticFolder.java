@@ -260,19 +260,19 @@ public record SyntheticFolder(Path path) {
     }
 
     /**
-     * The shell command that trains nnU-Net on this data set.
+     * The shell command that trains nnU-Net on this data set. It trains in 2-D, because a 3-D network learnt much less
+     * from synthetic volumes; see docs/experiments.md.
      *
      * <p>nnU-Net's data set number, 500 to 999, follows from the path, so that data sets can lie side by side. The
      * command fails if its target exists, because {@code cp} would otherwise nest or mix two data sets.
      */
     public String nnUNet(RunSettings run) {
-        String configuration = run.asksForVolumes() ? "3d_fullres" : "2d";
         String source = path.toAbsolutePath().normalize().toString();
         int number = 500 + Math.floorMod(source.hashCode(), 500);
         String target = "\"${nnUNet_raw:?}/Dataset" + number + "_" + run.name() + "\"";
         return "mkdir " + target + " && cp -rp '" + source.replace("'", "'\\''") + "/.' " + target
-                + " && nnUNetv2_plan_and_preprocess -d " + number + " -c " + configuration
-                + " --verify_dataset_integrity && nnUNetv2_train " + number + " " + configuration + " all"
+                + " && nnUNetv2_plan_and_preprocess -d " + number + " -c 2d"
+                + " --verify_dataset_integrity && nnUNetv2_train " + number + " 2d all"
                 + (run.image().symmetry() == Augmentation.NONE ? " -tr nnUNetTrainerNoMirroring" : "");
     }
 
