@@ -42,10 +42,10 @@ final class SitePolicy {
             "image.size=32..512",
             "image.patch=32..256",
             "image.views=1..32",
-            // These bound the time and memory of the site's own training. Its guard holds for any values.
+            // These bound the time and memory of the site's own training. The guard is not measured beyond them.
             "draft.size=32..128",
             "draft.steps=0..20000",
-            "draft.siteSteps=0..20000",
+            "draft.siteSteps=0..2500",
             "generator.realMasks=false");
 
     private final Map<String, Rule> rules = new LinkedHashMap<>();
@@ -84,20 +84,14 @@ final class SitePolicy {
         Optional<Map<String, Object>> flagged = flagged(run);
         run.values().forEach((path, value) -> {
             Object wanted = flagged.map(values -> values.get(path)).orElse(value);
-            if (rules.containsKey(path) && !rules.get(path).allows().test(value)) {
-                violations.add(path + " is " + value + ", but must be "
-                        + rules.get(path).allowed());
+            Optional<String> violation =
+                    Optional.ofNullable(rules.get(path)).flatMap(rule -> rule.violation(value, run.resolved(path)));
+            if (violation.isPresent()) {
+                violations.add(violation.get());
             } else if (!wanted.equals(value)) {
                 violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
-        // The sizes in the run file are not always the size at which the site answers.
-        int patch = run.patchSize();
-        Rule patches = rules.get("image.patch");
-        if (patch > run.image().patch() && patches != null && !patches.allows().test(patch)) {
-            violations.add("its generator trains on whole images of size " + patch + ", but image.patch must be "
-                    + patches.allowed());
-        }
         if (flagged.isEmpty()) {
             violations.add("the site's run file contradicts its other settings");
         }
@@ -179,6 +173,16 @@ final class SitePolicy {
                     .map(value -> RunSettings.DEFAULT.with(path, value).values().get(path))
                     .toList();
             return new Rule(path, allowed, values::contains);
+        }
+
+        /** A range cannot bound a value that the run leaves open, so only a rule that names the 0 allows it. */
+        Optional<String> violation(Object written, Optional<Object> resolved) {
+            if (resolved.map(allows::test).orElseGet(() -> !allowed.contains("..") && allows.test(written))) {
+                return Optional.empty();
+            }
+            String meaning = resolved.map(value -> value.equals(written) ? "" : ", which in this run means " + value)
+                    .orElse(", which leaves it open");
+            return Optional.of(path + " is " + written + meaning + ", but must be " + allowed);
         }
 
         private static Predicate<Object> range(String text, String allowed) {

@@ -19,7 +19,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SitePolicyTest {
 
-    private static final RunSettings RUN = RunSettings.DEFAULT;
+    private static final RunSettings RUN = RunSettings.DEFAULT.with("draft.siteSteps", 500);
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"draft.siteSteps=0..500", "draft.steps=0..500", "draft.siteSteps=0/500", "draft.steps=1..500"})
+    void checksTheStepsThatAZeroStandsFor(String rule) {
+        // Both are then a sixth of the run's steps.
+        RunSettings derived = RUN.with(Map.of("draft.steps", 0, "draft.siteSteps", 0));
+
+        policy(rule).check(derived.with("steps", 3000));
+        assertThatThrownBy(() -> policy(rule).check(derived.with("steps", 3006)))
+                .hasMessageContainingAll("is 0", "means 501", "ADG-430");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "quorum",
+                "deadline",
+                "maxStaleness",
+                "image.spacing",
+                "image.loadSize",
+                "image.sourceSize",
+                "generator.samples",
+                "discriminator.totalWeight"
+            })
+    void noRangeAllowsAZeroThatLeavesTheValueOpen(String path) {
+        policy(path + "=0..100").check(RUN.with(path, 100));
+        policy(path + "=0/100").check(RUN.with(path, 0));
+        policy(path + "=any").check(RUN.with(path, 0));
+
+        assertThatThrownBy(() -> policy(path + "=0..100").check(RUN.with(path, 0)))
+                .hasMessageContainingAll(path + " is 0", "leaves it open", "ADG-430");
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -34,6 +67,7 @@ class SitePolicyTest {
         "image.size, 512, 520",
         "image.patch, 32, 24",
         "image.patch, 256, 264",
+        "draft.siteSteps, 2500, 2501",
         "image.views, 32, 33"
     })
     void declinesASettingBeyondItsDefaultRuleUnlessItIsAllowed(String path, String inside, String outside) {
@@ -56,7 +90,7 @@ class SitePolicyTest {
     @Test
     void declinesAGeneratorThatIgnoresThePatchSize() {
         assertThatThrownBy(() -> policy().check(RUN.with(Map.of("image.size", 512, "generator.kind", "TRANSPOSED"))))
-                .hasMessageContainingAll("whole images", "ADG-430");
+                .hasMessageContainingAll("image.patch is 256", "means 512", "ADG-430");
     }
 
     @Test

@@ -166,6 +166,30 @@ public record RunSettings(
         return RunJson.values(this);
     }
 
+    /**
+     * Returns the value that takes effect for a setting, which differs from the written one if that is derived or overruled.
+     * It is empty for a 0 that stands for a number which the run file does not determine. A size that is only a maximum
+     * is not reduced to the image's.
+     */
+    public Optional<Object> resolved(String path) {
+        Object written = values().get(path);
+        return switch (path) {
+            case "draft.steps" -> Optional.of(draftSteps());
+            case "draft.siteSteps" -> Optional.of(denoiserSteps());
+            case "image.patch" -> Optional.of(Math.max(image.patch(), patchSize()));
+            case "quorum",
+                    "deadline",
+                    "maxStaleness",
+                    "image.spacing",
+                    "image.loadSize",
+                    "image.sourceSize",
+                    "generator.samples",
+                    "discriminator.totalWeight" ->
+                Optional.of(written).filter(value -> ((Number) value).doubleValue() != 0);
+            default -> Optional.of(written);
+        };
+    }
+
     /** A copy with one setting changed, as in {@code with("image.size", 32)}. */
     public RunSettings with(String path, Object value) {
         return with(Map.of(path, value));
