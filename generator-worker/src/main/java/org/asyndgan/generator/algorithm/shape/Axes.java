@@ -26,6 +26,11 @@ record Axes(Pose pose, double cosine, double sine) {
         return of(new Pose(extent::centre, axis -> spreads[axis]), StrictMath.atan2(covariance, difference) / 2);
     }
 
+    /** The angle of the longer axis, in radians. */
+    double angle() {
+        return StrictMath.atan2(sine, cosine);
+    }
+
     /** Converts standard deviations along the axes to voxels. */
     double[] position(double deep, double along, double across) {
         double major = along * pose.spread(1);

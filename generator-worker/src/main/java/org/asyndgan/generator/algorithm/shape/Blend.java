@@ -24,6 +24,9 @@ final class Blend implements Canvas.Shape {
 
     private static final double GAIN = 0.9;
 
+    /** The largest angle between a blend's direction and that of its last donor, in radians. */
+    private static final double MAX_TURN = 0.3;
+
     /** Fewer donors are weighted equally, because one would otherwise dominate. */
     private static final int MIN_SIGNED = 4;
 
@@ -67,7 +70,9 @@ final class Blend implements Canvas.Shape {
         this.noise = new Seed(random.nextLong());
         this.volume = parts.stream().mapToInt(Part::volume).sum();
         Pose size = proportions(donors.get(0), donors.get(1), isVolume);
-        this.axes = Axes.of(size, 2 * Math.PI * random.nextDouble());
+        // Lesions follow the anatomy, so their directions are not uniform.
+        double angle = donors.get(donors.size() - 1).axes.angle();
+        this.axes = Axes.of(size, angle + random.nextDouble(-MAX_TURN, MAX_TURN));
         this.grid = gridFor(size, isVolume);
         Seed mirrors = new Seed(random.nextLong());
         int remaining = volume;

@@ -47,12 +47,13 @@ final class Canvas {
      * Paints a shape in place of a template's piece, at the first of several random positions where it fits, or the best.
      *
      * @param usual the mean and deviation of the positions of such pieces, as offsets from the {@link #reference}
+     * @param isCell whether it is one of many that are spread over the background, and not a lesion
      */
-    void place(Shape shape, Piece old, Pose usual) {
+    void place(Shape shape, Piece old, Pose usual, boolean isCell) {
         double[] best = {};
         double lowest = Double.POSITIVE_INFINITY;
         for (int i = 0; i < PLACEMENTS && lowest > tolerance(old, i); i++) {
-            double[] centre = position(shape, old, usual, 1 + Math.max(0, 3.0 * i / PLACEMENTS - 1.5));
+            double[] centre = position(shape, old, usual, isCell, 1 + Math.max(0, 3.0 * i / PLACEMENTS - 1.5));
             double misfit = misfit(shape, centre, old);
             if (misfit < lowest) {
                 lowest = misfit;
@@ -73,14 +74,14 @@ final class Canvas {
         return (old.isEnclosed ? 0 : 0.05) + 0.05 * attempt / PLACEMENTS;
     }
 
-    private double[] position(Shape shape, Piece old, Pose usual, double widening) {
+    private double[] position(Shape shape, Piece old, Pose usual, boolean isCell, double widening) {
         Pose host = reference(mask, hosts[old.host]);
         double[] centre = new double[3];
         for (int axis = 0; axis < 3; axis++) {
             // Cells are spread evenly over the image, whereas lesions thin out towards the ends of their host.
-            double noise = widening
-                    * (old.host == 0 ? Math.sqrt(3) * (2 * random.nextDouble() - 1) : Statistics.normal(random));
-            centre[axis] = isSatellite(old)
+            double noise =
+                    widening * (isCell ? Math.sqrt(3) * (2 * random.nextDouble() - 1) : Statistics.normal(random));
+            centre[axis] = !isCell && isSatellite(old)
                     ? Pose.of(replacement).position(axis, 1.3 * noise)
                     : host.position(axis, usual.position(axis, noise));
             boolean isAtStart = old.cuts.get(2 * axis);
@@ -99,7 +100,6 @@ final class Canvas {
         Pose main = Pose.of(largest.extent);
         return replacement.count() > 0
                 && old.volume() < SATELLITE_SHARE * largest.volume()
-                && old.host > 0
                 && IntStream.range(0, 3)
                         .allMatch(axis -> Math.abs(main.offset(axis, old.extent.centre(axis))) < SATELLITE_REACH);
     }

@@ -35,6 +35,9 @@ final class Donors {
     /** From this many minor pieces on, as with cells, their number is varied too. */
     private static final int CROWD = 8;
 
+    /** If this share of the cases are crowds, the few pieces of the other cases are cells too. */
+    private static final double MIN_CROWDED_SHARE = 0.25;
+
     /** In a crowd on the background, a piece with more {@linkplain Piece#lobes lobes} is a clump of cells. */
     private static final double CLUMP = 1.8;
 
@@ -46,6 +49,8 @@ final class Donors {
     private final Anatomy anatomy;
 
     private final List<Pool> pools;
+    private int casesWithPieces;
+    private int crowds;
 
     Donors(Anatomy anatomy) {
         this.anatomy = anatomy;
@@ -55,6 +60,8 @@ final class Donors {
 
     /** Adds the pieces of a case, largest first, which were cut from this mask. */
     void add(int index, Voxels organs, List<Piece> pieces) {
+        casesWithPieces += pieces.isEmpty() ? 0 : 1;
+        crowds += isCrowd(pieces) ? 1 : 0;
         Extent[] hosts = pieces.isEmpty() ? new Extent[0] : organs.extents(anatomy.classes);
         long budget = MAX_BYTES
                 / Math.max(
@@ -72,10 +79,8 @@ final class Donors {
             for (Piece piece : spanning(own)) {
                 Pose host = Canvas.reference(organs, hosts[piece.host]);
                 pool.positions
-                        .computeIfAbsent(piece.host, unused -> new ArrayList<>())
-                        .add(IntStream.range(0, 3)
-                                .mapToDouble(axis -> host.offset(axis, piece.extent.centre(axis)))
-                                .toArray());
+                        .computeIfAbsent(piece.host, unused -> new Positions())
+                        .add(index, piece, host);
                 if (hasRoom) {
                     store(pool, index, piece);
                 }
@@ -104,23 +109,28 @@ final class Donors {
         }
         Canvas canvas = new Canvas(mask, anatomy.classes, pieces.get(0), random);
         Map<List<Integer>, Pose> usual = new HashMap<>();
-        boolean isCrowd = pieces.stream().mapToInt(this::borderedCells).sum() >= CROWD;
+        boolean isCrowd = isCrowd(pieces);
         for (Piece old : varied(pieces, random)) {
             List<Integer> classes = anatomy.inwards(old.classes()).stream()
                     .filter(k -> pools.get(k).cases > 1)
                     .toList();
             if (!classes.isEmpty()) {
-                Pool pool = pools.get(classes.get(0));
+                Positions positions = pools.get(classes.get(0)).positions.getOrDefault(old.host, new Positions());
+                boolean isCell = old.host == 0 && (isCrowd || crowds >= MIN_CROWDED_SHARE * casesWithPieces);
                 int cells = isCrowd && old.host == 0 ? Math.min(MAX_CLUMP, cells(old)) : 1;
                 Canvas.Shape shape = cells > 1
                         ? cluster(template, old, cells, classes, random)
                         : blend(template, old, 1, classes, random);
-                canvas.place(
-                        shape,
-                        old,
-                        usual.computeIfAbsent(List.of(classes.get(0), old.host), key -> pool.usualPosition(old.host)));
+                Pose place = isCell || isCrowd
+                        ? usual.computeIfAbsent(List.of(classes.get(0), old.host), key -> positions.overall())
+                        : positions.neighbourhood(old.volume(), random);
+                canvas.place(shape, old, place, isCell);
             }
         }
+    }
+
+    private boolean isCrowd(List<Piece> pieces) {
+        return pieces.stream().mapToInt(this::borderedCells).sum() >= CROWD;
     }
 
     /** The number of cells that replace a piece of a crowd. */
@@ -217,20 +227,10 @@ final class Donors {
     private static final class Pool {
         private final List<Donor> lesions = new ArrayList<>();
 
-        /** The offsets of the pieces from each host. */
-        private final Map<Integer, List<double[]>> positions = new TreeMap<>();
+        /** By host. */
+        private final Map<Integer, Positions> positions = new TreeMap<>();
 
         private int cases;
         private long bytes;
-
-        /** Anywhere in a host in which too few pieces are known. */
-        Pose usualPosition(int host) {
-            List<double[]> known = positions.getOrDefault(host, List.of());
-            return known.size() < BLENDED_SMALL
-                    ? new Pose(axis -> 0, axis -> 1)
-                    : new Pose(
-                            axis -> Statistics.mean(known, at -> at[axis]),
-                            axis -> 0.02 + Statistics.deviation(known, at -> at[axis]));
-        }
     }
 }

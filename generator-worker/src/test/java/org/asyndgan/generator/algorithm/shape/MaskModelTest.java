@@ -32,6 +32,23 @@ class MaskModelTest {
     private static final List<LabelMap> HEADS = masks(MaskModelTest::head);
 
     @Test
+    void keepsLesionsWithoutABodyUprightAndOffTheMidlineIfTheRealOnesAre() {
+        List<LabelMap> real = masks(random -> {
+            var lesion = new Ellipse(
+                    random.nextDouble(20, 28),
+                    (random.nextBoolean() ? 10 : 34) + random.nextDouble(4),
+                    random.nextDouble(7, 10),
+                    3);
+            return LabelMap.generate(SIDE, SIDE, 2, p -> lesion.distance(p) < 1 ? 1 : 0);
+        });
+
+        assertThat(mix(real, false))
+                .map(mask -> Voxels.of(CaseMask.of(mask)).extent(k -> k > 0))
+                .allMatch(lesion -> Math.abs(lesion.centre(2) - 24) > 4)
+                .allMatch(lesion -> lesion.length(1) > lesion.length(2));
+    }
+
+    @Test
     void publishesNoRealMaskAndNoMaskTwice() {
         List<LabelMap> mixed = mix(HEADS, true);
 
@@ -87,7 +104,7 @@ class MaskModelTest {
                 .hasMessageContaining("the value 4");
     }
 
-    /** As a lesion, the arch would be rotated at random. */
+    /** As a lesion, the arch would be blended with its mirror image. */
     @Test
     void choosesTheAtlasForAThinArchAndRefusesItAsALesion() {
         List<LabelMap> jaws = masks(random -> {
