@@ -44,6 +44,8 @@ import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Exports data sets of two sites whose cases are oblong and differ in size. All real pixels are bright. The networks take
@@ -74,6 +76,24 @@ class FieldOfViewTest {
 
     @TempDir
     Path folder;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void choosesBodyMasksForAirButNotForTissueThatFadesAwayFromTheCoil(boolean hasAir) throws IOException {
+        List<Integer> size = List.of(64, 64, 4);
+        for (int i = 0; i < 6; i++) {
+            TestVolume.of(size, List.of(1, 1, 2), (x, y, z) -> Math.hypot(x - 32, y - 32) < 5 ? 1 : 0)
+                    .write(folder.resolve("data/mercy/labelsTr/p" + i + ".nii"));
+            TestVolume.of(size, List.of(1, 1, 2), (x, y, z) -> {
+                        double distance = Math.hypot(x - 32, y - 32);
+                        double signal = hasAir && distance > 16 ? 0.02 : Math.exp(-distance / (hasAir ? 16 : 8));
+                        return (int) (signal * (800 + noise.nextInt(200)));
+                    })
+                    .write(folder.resolve("data/mercy/imagesTr/p" + i + "_0000.nii"));
+        }
+
+        assertThat(settings(Map.of()).image().body()).isEqualTo(hasAir);
+    }
 
     @Test
     void picturesAreGeneratedWholeAtTheirOwnResolution() throws IOException {

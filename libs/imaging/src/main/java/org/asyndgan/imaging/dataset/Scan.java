@@ -7,6 +7,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -389,6 +390,19 @@ public final class Scan {
             values[i] = (float) slice.applyAsDouble(positions[i] - first);
         }
         return values;
+    }
+
+    /** The mean of a channel at some voxels, above the lower end of its window; empty for CT, whose signal cannot fade. */
+    OptionalDouble meanSignal(int number, int[] positions) {
+        Channel channel = channels.get(number);
+        if (channel.isCt(nameOf(number))) {
+            return OptionalDouble.empty();
+        }
+        IntensityWindow window = channel.window();
+        float[] values = values(number, positions);
+        return IntStream.range(0, values.length)
+                .mapToDouble(i -> window.of(values[i]) + 1)
+                .average();
     }
 
     /** The raw value that separates tissue from air in a channel, whatever window a run applies. */

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.imaging.image.BinaryImage;
@@ -16,6 +17,12 @@ import org.asyndgan.imaging.volume.Slices;
 final class ScanBody {
 
     private static final int SAMPLED_SLICES = 3;
+
+    /** The width of the bands on both sides of an outline, as a fraction of the slice's side. */
+    private static final double BAND = 0.06;
+
+    /** Beyond the skin, about a tenth of the signal is left. Where tissue only fades, about a third is. */
+    private static final double MAX_SIGNAL_BEYOND_SKIN = 0.22;
 
     private final Scan scan;
     private final boolean[] voxels;
@@ -34,19 +41,36 @@ final class ScanBody {
         }
     }
 
-    /** Estimates the fraction of a scan that is body, from a few of its slices. */
+    /**
+     * Estimates the fraction of a scan that is body, from a few of its slices. It is 1 if the signal does not drop at the
+     * outline, because the dark part is then tissue far from an MR coil, and not air.
+     */
     static double share(Scan scan) {
         int area = scan.height() * scan.width();
-        return EvenlySpaced.of(IntStream.range(0, scan.slices()).boxed().toList(), SAMPLED_SLICES).stream()
-                .mapToDouble(z -> {
-                    var outline = new BodyOutline(scan.height(), scan.width(), scan.spacing()[1], scan.spacing()[2]);
-                    int[] positions = IntStream.range(z * area, (z + 1) * area).toArray();
-                    scan.channelNumbers()
-                            .forEach(c -> outline.addChannel(scan.values(c, positions), scan.tissueThreshold(c)));
-                    return (double) outline.body().area() / area;
-                })
-                .average()
-                .orElseThrow();
+        double band = BAND * Math.sqrt(area);
+        var shares = new DoubleSummaryStatistics();
+        IntStream.Builder inner = IntStream.builder();
+        IntStream.Builder outer = IntStream.builder();
+        for (int z : EvenlySpaced.of(IntStream.range(0, scan.slices()).boxed().toList(), SAMPLED_SLICES)) {
+            var outline = new BodyOutline(scan.height(), scan.width(), scan.spacing()[1], scan.spacing()[2]);
+            int[] positions = IntStream.range(z * area, (z + 1) * area).toArray();
+            scan.channelNumbers().forEach(c -> outline.addChannel(scan.values(c, positions), scan.tissueThreshold(c)));
+            BinaryImage body = outline.body();
+            shares.accept((double) body.area() / area);
+            IntStream.range(0, area)
+                    .filter(body.band(/* isInner= */ true, band)::at)
+                    .forEach(p -> inner.add(positions[p]));
+            IntStream.range(0, area)
+                    .filter(body.band(/* isInner= */ false, band)::at)
+                    .forEach(p -> outer.add(positions[p]));
+        }
+        return onlyFades(scan, inner.build().toArray(), outer.build().toArray()) ? 1 : shares.getAverage();
+    }
+
+    private static boolean onlyFades(Scan scan, int[] inner, int[] outer) {
+        return scan.channelNumbers().stream()
+                .allMatch(c -> scan.meanSignal(c, outer).orElse(0)
+                        > MAX_SIGNAL_BEYOND_SKIN * scan.meanSignal(c, inner).orElse(0));
     }
 
     private void outline(Axis slices, Axis rows, Axis columns) {

@@ -52,6 +52,12 @@ public final class BinaryImage {
         return area;
     }
 
+    /** Returns the pixels within a radius of the outline, on its inner or its outer side. The border is no outline. */
+    public BinaryImage band(boolean isInner, double radius) {
+        BinaryImage moved = grown(!isInner, radius);
+        return new BinaryImage(height, width, p -> pixels[p] != moved.pixels[p]);
+    }
+
     BinaryImage and(BinaryImage other) {
         boolean[] result = pixels.clone();
         for (int p = 0; p < result.length; p++) {

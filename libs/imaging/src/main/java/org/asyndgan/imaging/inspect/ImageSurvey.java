@@ -2,7 +2,7 @@ package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.DoubleSummaryStatistics;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +16,7 @@ import org.asyndgan.imaging.volume.Plane;
 /** Collects the {@link SiteProfile} of one site, case by case. */
 final class ImageSurvey {
 
-    /** The least mean fraction of body in volumes that tissue fills. Dark fluid at their edges counts as air. */
+    /** The least fraction of body in a volume that tissue fills. Dark fluid at their edges counts as air. */
     private static final double FILLED = 0.93;
 
     private final SiteFolder folder;
@@ -24,7 +24,7 @@ final class ImageSurvey {
     private final Map<String, Map<String, SiteProfile.ChannelSet>> channelsByKindAndPatient = new TreeMap<>();
     private final Set<Plane> planes = new TreeSet<>();
     private final Map<String, List<Grid>> gridsByPatient = new TreeMap<>();
-    private final DoubleSummaryStatistics bodyShares = new DoubleSummaryStatistics();
+    private final IntSummaryStatistics filledCases = new IntSummaryStatistics();
     private final OrientationSurvey uprightness = new OrientationSurvey();
     private final Map<String, Map<Integer, ClassSums>> patients = new TreeMap<>();
 
@@ -49,7 +49,7 @@ final class ImageSurvey {
             gridsByPatient
                     .computeIfAbsent(file.group(), first -> new ArrayList<>())
                     .add(Grid.of(facts.grid()));
-            bodyShares.accept(facts.image().bodyShare());
+            filledCases.accept(facts.image().bodyShare() >= FILLED ? 1 : 0);
             uprightness.add(file.group(), facts.image().thumbnail());
             ClassSums.addAll(patients.computeIfAbsent(file.group(), first -> new TreeMap<>()), facts.classes());
         }
@@ -71,7 +71,7 @@ final class ImageSurvey {
                         .toList(),
                 List.copyOf(planes),
                 grid(),
-                bodyShares.getAverage() >= FILLED,
+                filledCases.getAverage() > 0.5,
                 uprightness.found(),
                 Laterality.of(patients.values()),
                 ClassProfile.of(patients.values()));

@@ -30,7 +30,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param classNames by label value
  * @param regions unions of label values, by name
  * @param channelSets the distinct combinations of channels that cases have
- * @param filledWithTissue whether the cases are volumes that show next to no air, such as crops from within the body
+ * @param filledWithTissue whether most cases are volumes that show next to no air, such as crops from within the body
  * @param classes by label value, without the background
  */
 public record SiteProfile(
