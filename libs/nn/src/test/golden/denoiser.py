@@ -32,7 +32,7 @@ class Block(nn.Module):
 
 
 class Denoiser(nn.Module):
-    """The background is constant, at its class mean."""
+    """The classes are a constant background, the body and one label."""
 
     def __init__(self):
         super().__init__()
@@ -40,14 +40,14 @@ class Denoiser(nn.Module):
         pairs = list(zip(widths, widths[1:]))
         self.level = nn.Linear(16, 64)
         self.style = nn.Linear(STYLES, 64, bias=False)
-        self.stem = nn.Conv2d(CHANNELS + CLASSES + 5, WIDTH, 4, 2, 1)
+        self.stem = nn.Conv2d(CHANNELS + 8, WIDTH, 4, 2, 1)
         self.encoder = nn.ModuleList(Block(width) for width in widths)
         self.down = nn.ModuleList(nn.Conv2d(fine, coarse, 2, 2) for fine, coarse in pairs)
         self.context = nn.Linear(widths[-1], 64)
         self.up = nn.ModuleList(nn.Conv2d(coarse, fine, 1) for fine, coarse in pairs)
         self.decoder = nn.ModuleList(Block(width) for width in widths[:-1])
         self.head = nn.Conv2d(WIDTH, 8 * CHANNELS, 3, padding=1)
-        self.mix = nn.Linear(64, 2 * CHANNELS * (CHANNELS + CLASSES))
+        self.mix = nn.Linear(64, 2 * CHANNELS * (CHANNELS + 2))
 
     def forward(self, x, sigma, masks, context, styles, means):
         batch, _, height, width = x.shape
@@ -56,10 +56,10 @@ class Denoiser(nn.Module):
         embedding = embedding + self.style(F.one_hot(styles, STYLES).float())
         free = 1 - masks[:, :1]
         residual = x - means
-        features = torch.cat([free * residual / (sigma ** 2 + 0.04).sqrt(), masks], 1)
+        features = torch.cat([free * residual / (sigma ** 2 + 0.04).sqrt(), 1 - free, free], 1)
         columns = torch.linspace(-1, 1, width).expand(batch, 1, height, width)
         rows = torch.linspace(-1, 1, height)[:, None].expand(batch, 1, height, width)
-        hidden = self.unet(torch.cat([features, columns, rows, 2 * context], 1), embedding)
+        hidden = self.unet(torch.cat([features, 2 * masks[:, 2:], columns, rows, 2 * context], 1), embedding)
         mixed = torch.einsum("boi,bihw->bohw", self.mix(embedding).view(batch, 2 * CHANNELS, -1), features)
         clean, trust = (F.pixel_shuffle(self.head(hidden), 2) + 0.3 * mixed).chunk(2, 1)
         trust = (trust + 1.5 * (0.06 / sigma).log()).sigmoid()
@@ -144,7 +144,7 @@ def main():
             weight.copy_(0.15 * uniform(1, stream, *weight.shape))
     classes = ((uniform(2, 0, SHAPE[0], *SHAPE[2:]) + 1) ** 2 * 0.75).floor().long()
     masks = F.one_hot(classes, CLASSES).permute(0, 3, 1, 2).float()
-    means = torch.einsum("bkhw,kc->bchw", masks, torch.tensor([[-1, -1], [0.3, -0.2], [-0.4, 0.6]]))
+    means = torch.einsum("bkhw,kc->bchw", masks, torch.tensor([[-1, -1], [0.3, -0.2], [0.3, -0.2]]))
     clean = uniform(2, 1, *SHAPE)
     sigma = torch.tensor([0.08, 1.5]).view(-1, 1, 1, 1)
     noisy = clean + sigma * uniform(2, 2, *SHAPE)

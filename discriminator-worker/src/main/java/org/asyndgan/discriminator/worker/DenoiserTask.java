@@ -50,7 +50,7 @@ final class DenoiserTask implements RunTask {
         long part = REPORTS * training.steps() / training.maxSteps();
         if (part != reportedPart) {
             reportedPart = part;
-            announce.accept(Participation.training(training.steps(), training.maxSteps()));
+            announce.accept(Participation.training(100 * part / REPORTS));
         }
     }
 

@@ -286,7 +286,7 @@ final class DryRun {
         RunSettings run = plan.run();
         return plan.obstacle()
                 .map(DenoiserVerdict::description)
-                .orElse("It would first train a DENOISER for at most " + counted(run.denoiserSteps(), "step")
+                .orElse("It would first train a DENOISER for at most " + counted(plan.steps(), "step")
                         + " on its whole images at " + run.draftSize() + " x " + run.draftSize()
                         + " pixels, with one network for each half of its patients. If the denoiser passes the site's own"
                         + " checks, the site would answer at most " + SiteDenoiser.maxAnswers(run)

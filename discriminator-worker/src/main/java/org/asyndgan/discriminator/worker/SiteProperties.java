@@ -32,7 +32,8 @@ public record SiteProperties(
         @Flag("Does not tell which slices form a volume. Synthetic volumes then take their shapes from other sites.")
                 @Bindable(defaultValue = "false")
                 boolean withholdSliceOrder,
-        @Flag("Trains no denoiser and answers no draft batches. The site takes part with its discriminator alone.")
+        @Flag(
+                        "Trains no denoiser and answers no draft batches. In a run with a draft, the data set then has no cases in the style of this site.")
                 @Bindable(defaultValue = "false")
                 boolean withholdDenoiser,
         @Flag("Also sends losses and scores of real images.") @Bindable(defaultValue = "false") boolean sendRealScores,

@@ -218,7 +218,7 @@ class SiteWorkerIT {
         site.until(() -> presences(run).contains(ParticipationState.JOINED));
         site.stop();
 
-        assertThat(manifests(run).get(manifests).participation().reason()).matches("step [1-9]\\d+ of at most 200");
+        assertThat(manifests(run).get(manifests).participation().reason()).matches("[1-9]0+ % done");
         SiteDataset real = SiteDataset.load(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset());
         byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
         try (LocalSite undisturbed = LocalSite.of(run, real, secret)) {

@@ -158,18 +158,26 @@ public final class GeneratorLoop {
      */
     private boolean canBegin(FoldStep first) {
         List<FoldRecord.MemberChange> members = first.record().members();
+        Map<SiteId, Integer> images = new TreeMap<>();
+        members.stream()
+                .filter(member -> member.hasDenoiser() || generator.run().draftSteps() == 0)
+                .forEach(member -> images.put(member.site(), member.images()));
+        if (!members.isEmpty() && images.isEmpty()) {
+            // Only the masks of a site with a denoiser can be tried.
+            return awaited().isEmpty();
+        }
         if (!members.isEmpty() && !members.equals(firstMembers)) {
             firstMembers = members;
-            Map<SiteId, Integer> images = new TreeMap<>();
-            for (FoldRecord.MemberChange member : members) {
-                generator.masks().freeze(member.site(), member.masksEnd());
-                images.put(member.site(), member.images());
-            }
+            members.forEach(member -> generator.masks().freeze(member.site(), member.masksEnd()));
             checkedSites.add(images.keySet());
             maskRefusal = DatasetPlanner.refusalOf(
                     () -> datasets.plan(generator.run().weighting().weigh(images))
                             .warnings()
                             .forEach(observer::datasetWarning));
+            if (maskRefusal.isPresent() && images.size() < members.size()) {
+                observer.datasetWarning("Warning: only the masks of " + images.keySet()
+                        + " count for the data set, because the other sites have no denoiser. Their logs say why.");
+            }
         }
         if (maskRefusal.isPresent() && awaited().isEmpty()) {
             throw maskRefusal.get();
@@ -242,7 +250,7 @@ public final class GeneratorLoop {
      */
     private void checkRemainingSites() {
         Set<SiteId> sites = new TreeSet<>(generator.members().keySet());
-        sites.removeIf(site -> !generator.members().get(site).status().allowsUse());
+        sites.removeIf(site -> !generator.state().mayGetCases(site));
         if (!sites.isEmpty() && checkedSites.add(sites)) {
             DatasetPlanner.refusalOf(() -> datasets.requireSuitable(sites))
                     .ifPresent(e -> observer.datasetWarning(

@@ -132,8 +132,10 @@ final class GeneratorTelemetry implements GeneratorObserver {
         if (record.made().step() < run.draftSteps()) {
             record.members().stream()
                     .filter(member -> member.status() == FoldRecord.Status.JOINED && !member.hasDenoiser())
-                    .forEach(member -> datasetWarning("Warning: site " + member.site()
-                            + " has no denoiser, so its masks get another site's style. The site's log says why."));
+                    .forEach(
+                            member -> datasetWarning(
+                                    "Warning: site " + member.site()
+                                            + " has no denoiser, so the data set gets no cases in its style. The site's log says why."));
         }
         if (!record.folds().isEmpty()) {
             waits.reportPace(record, generator);

@@ -140,8 +140,9 @@ class DraftSimulation {
     }
 
     @Test
-    void aSiteWithoutADenoiserGetsNoDraftBatchAndBorrowsAStyle() {
+    void aSiteWithoutADenoiserTeachesOnlyTheRefinerAndGetsNoCases() {
         dark.hasDenoiser = false;
+        dark.mask = LabelMap.generate(SIDE, SIDE, 2, p -> p % 2);
         start(bright, dark);
 
         runTo(18);
@@ -149,6 +150,10 @@ class DraftSimulation {
         assertThat(log.of(dark.id).batches.all()).isNotEmpty().noneMatch(SyntheticBatch::isDraft);
         assertThat(generator.style(dark.id).draft())
                 .isEqualTo(generator.style(bright.id).draft());
+        assertThat(loop.publishSamples()).isTrue();
+        assertThat(log.samples().all()).hasSize(4).allMatch(sample -> sample.labels()
+                .equals(MASK));
+        assertThat(loop.generatorFile().sites()).containsExactly(bright.id);
     }
 
     @ParameterizedTest
@@ -386,16 +391,14 @@ class DraftSimulation {
         assertThat(loop.publishSamples()).isTrue();
     }
 
-    /** A site borrows the whole style if it has no denoiser, and otherwise the means of the classes that it lacks. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anErasureRemovesTheMeansThatAnotherSiteHasBorrowed(boolean hasDenoiser, @TempDir Path folder) {
-        dark.hasDenoiser = hasDenoiser;
-        dark.lesion = Double.NaN;
+    @Test
+    void anErasureRemovesTheMeansThatAnotherSiteHasBorrowed(@TempDir Path folder) {
+        dark.hasDenoiser = false;
         start(bright, dark);
         runTo(4);
         Style borrowed = generator.style(dark.id);
-        assertThat((double) borrowed.draft().means().get(1)).isCloseTo(bright.lesion, within(0.05));
+        // (25 · 0.6 + 64 · 0.3 − 167 · 0.7) / 256
+        assertThat((double) borrowed.draft().means().get(1)).isCloseTo(-0.323, within(0.05));
         assertThat(savedWithout(Set.of(), folder).style(dark.id)).contains(borrowed);
 
         GeneratorSnapshot erased = savedWithout(Set.of(bright.id), folder);
@@ -532,13 +535,12 @@ class DraftSimulation {
 
     @Test
     void takesWhatASiteDoesNotKnowFromTheOthers() {
+        run = run.with(Map.of("steps", 81, "draft.steps", 80, "generator.siteCode", 0));
         dark.lesion = Double.NaN;
         start(bright, dark);
+        runTo(81);
 
-        runTo(18);
-
-        assertThat((double) generator.style(dark.id).draft().means().get(1)).isCloseTo(bright.lesion, within(0.05));
-        assertThat(render(dark, 1).get(0).image().isFinite()).isTrue();
+        assertThat((double) render(dark, 1).get(0).image().at(LESION)).isCloseTo(bright.lesion, within(0.2));
         assertThat(log.of(dark.id).batches.all())
                 .allMatch(batch -> batch.images().isFinite());
     }

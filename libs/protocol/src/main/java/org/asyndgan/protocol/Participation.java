@@ -25,21 +25,21 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation STATE_NOT_SAVED = new Participation(
             ParticipationState.PAUSED, "the site cannot save its state (" + ErrorCode.SNAPSHOT_NOT_WRITTEN + ")");
 
-    private static final Pattern TRAINING_STEP = Pattern.compile("step (\\d{1,10}) ");
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) % ");
 
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
     }
 
-    /** The state of a site whose denoiser has taken {@code step} steps. */
-    public static Participation training(long step, long maxSteps) {
-        return new Participation(ParticipationState.TRAINING, "step " + step + " of at most " + maxSteps);
+    /** The state of a site that trains its denoiser. It names no steps, because they follow the number of patients. */
+    public static Participation training(long percent) {
+        return new Participation(ParticipationState.TRAINING, percent + " % done");
     }
 
-    /** The step that was given to {@link #training}, or else 0. */
-    public long trainingStep() {
-        Matcher step = TRAINING_STEP.matcher(reason);
-        return step.lookingAt() ? Long.parseLong(step.group(1)) : 0;
+    /** The percentage that was given to {@link #training}, or else 0. */
+    public int trainingPercent() {
+        Matcher percent = PERCENT.matcher(reason);
+        return percent.lookingAt() ? Math.min(100, Integer.parseInt(percent.group(1))) : 0;
     }
 
     public static Participation failed(ErrorCode code) {

@@ -552,7 +552,7 @@ public record RunSettings(
                             "How many of the run's steps train the draft network; the rest train the refiner. 0 means a sixth of them")
                     long steps,
             @Help(
-                            "Maximum number of steps for which each site trains each half of its denoiser; 0 means as many as the draft has")
+                            "Maximum number of steps for which each site trains each half of its denoiser. A site takes at most 50 per patient. 0 means as many as the draft has")
                     long siteSteps,
             @Help(
                             "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps")

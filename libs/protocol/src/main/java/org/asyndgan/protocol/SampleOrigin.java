@@ -71,8 +71,8 @@ public record SampleOrigin(
         }
         if (denoisers > 0 && denoisers < sites()) {
             warnings.add("Warning: the draft has learnt the styles of only " + denoisers + " of the " + sites()
-                    + " sites. The others gave no denoiser, for example because its images did not show their masks."
-                    + " Their masks got another site's style, so the data set may suit them less.");
+                    + " sites. The others joined too late or gave no denoiser, for example because its images did not show their masks."
+                    + " The data set has no cases in their styles, so it may suit them less.");
         }
         IntStream.range(0, run.classes())
                 .filter(unlearntClasses::contains)

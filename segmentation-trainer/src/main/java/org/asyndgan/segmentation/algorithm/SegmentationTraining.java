@@ -293,8 +293,8 @@ public final class SegmentationTraining implements AutoCloseable {
         return test.score(set, trainedOn.size(), new Segmenter(run, network));
     }
 
-    /** The Dice over the pooled pixels of some samples. It only selects weights. */
-    private double diceOf(List<TrainingSample> truth) {
+    /** The Dice over the pooled pixels of some samples. */
+    public double diceOf(List<TrainingSample> truth) {
         SegmentationScorer scorer = TestSet.scorer(run);
         for (List<TrainingSample> part :
                 LazyList.partition(truth, run.segmentation().batchSize())) {

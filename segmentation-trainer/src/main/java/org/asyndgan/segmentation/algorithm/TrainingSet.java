@@ -17,7 +17,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
     public static final TrainingSet REAL_ALL = new TrainingSet(Kind.REAL_ALL, List.of());
     public static final TrainingSet FEDAVG = new TrainingSet(Kind.FEDAVG, List.of());
     public static final TrainingSet TUNED_MEAN = new TrainingSet(Kind.TUNED_MEAN, List.of());
-    public static final TrainingSet DRAFT = new TrainingSet(Kind.DRAFT, List.of());
+
     public static final TrainingSet ASYNDGAN = new TrainingSet(Kind.ASYNDGAN, List.of());
 
     public TrainingSet {
@@ -36,13 +36,13 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 : List.of(new TrainingSet(kind, List.of()));
     }
 
-    /** Returns every set in the order of the table, except for the drafts and the mean of tuned weights, which need a finished run. */
+    /** Returns every set in the order of the table, except for the mean of tuned weights, which needs a finished run. */
     public static List<TrainingSet> all(List<String> sites) {
         List<TrainingSet> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             all.addAll(of(kind, sites));
         }
-        all.removeAll(List.of(DRAFT, TUNED_MEAN));
+        all.remove(TUNED_MEAN);
         return all;
     }
 
@@ -96,7 +96,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
     /** Whether the U-Net sees synthetic samples, if only in its pre-training. */
     public boolean usesSynthetic() {
-        return kind == Kind.DRAFT || kind == Kind.ASYNDGAN || kind == Kind.BOTH || kind == Kind.TUNED_MEAN;
+        return kind == Kind.ASYNDGAN || kind == Kind.BOTH || kind == Kind.TUNED_MEAN;
     }
 
     /** What a U-Net is trained on. */
@@ -107,8 +107,6 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         OWN("real-", "own images"),
         /** The real images of all sites, by federated averaging. */
         FEDAVG("fedavg", "federated training"),
-        /** The generator's drafts, without the refiner. */
-        DRAFT("draft", "drafts"),
 
         /** AsynDGAN's synthetic images only. */
         ASYNDGAN("asyndgan", "synthetic images"),

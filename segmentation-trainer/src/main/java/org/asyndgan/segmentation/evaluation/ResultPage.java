@@ -67,7 +67,7 @@ public record ResultPage(
             case REAL_ALL -> "The real images of all sites, as if the hospitals could pool them.";
             case FEDAVG ->
                 "The sites train one U-Net on their real images by averaging its weights (FedAvg). They divide the steps among them.";
-            case DRAFT -> "The synthetic images before the refiner, the generator’s second stage, adds detail.";
+
             case TUNED_MEAN -> "The mean of the weights of all sites’ U-Nets “both”.";
             case OWN -> "The real images of that site alone.";
             case BOTH -> "First the synthetic data set (pre-training), and then the real images of that site.";

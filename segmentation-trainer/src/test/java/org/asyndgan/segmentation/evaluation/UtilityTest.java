@@ -17,7 +17,6 @@ class UtilityTest {
     private final Utility utility = Utility.of(List.of(
             uNet(TrainingSet.ASYNDGAN, 0.7, 0.7),
             uNet(TrainingSet.FEDAVG, 0.8, 0.8),
-            uNet(TrainingSet.DRAFT, 0.6, 0.6),
             uNet(own("mercy"), 0.8, 0.1),
             uNet(own("st-mary"), 0.2, 0.9),
             uNet(both("mercy"), 0.85, 0.6),

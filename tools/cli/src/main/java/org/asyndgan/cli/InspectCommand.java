@@ -96,7 +96,9 @@ public final class InspectCommand implements Callable<Integer> {
         inspection.lines().forEach(out::println);
         RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);
         List<Warning> serious = new ArrayList<>(inspection.seriousWarnings());
-        serious.addAll(RunPlanner.rareClasses(run, summary.profile()));
+        RunPlanner.draftWarnings(run, summary.profile()).stream()
+                .filter(Warning::spoilsScores)
+                .forEach(serious::add);
         if (!serious.isEmpty()) {
             out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }

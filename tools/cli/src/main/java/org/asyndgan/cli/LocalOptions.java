@@ -3,6 +3,7 @@ package org.asyndgan.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.LockFile;
@@ -140,7 +141,9 @@ final class LocalOptions {
             }
             int denoisers = local.withholdsDenoisers() ? 0 : RunPlanner.denoisers(run, profile);
             RunPlanner.requireDenoiser(run, denoisers);
-            Warning.requireAccepted(RunPlanner.rareClasses(run, profile), warnings.accepted());
+            List<Warning> ofDraft = RunPlanner.draftWarnings(run, profile);
+            Warning.requireAccepted(ofDraft, warnings.accepted());
+            ofDraft.forEach(warning -> screen.note(warning.toString()));
             RunMemory memory = RunMemory.of(run, data.sites().size(), denoisers);
             if (!isDemo) {
                 screen.note(RunPlanner.describeStages(run, denoisers));

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlanner;
@@ -45,7 +46,7 @@ final class MaskRehearsal {
      */
     static String beforeTraining(List<SiteFolder> sites, RunSettings run, LocalSettings local, List<String> arguments) {
         var rehearsal = new MaskRehearsal(run);
-        for (SiteFolder site : sites) {
+        for (SiteFolder site : rehearsal.inDataset(sites)) {
             SiteDataset dataset = rehearsal.load(site, site.cases(Split.TRAIN));
             rehearsal.share(local.withholdsBody() ? dataset.withoutBody() : dataset, local.withholdsSliceOrder());
         }
@@ -67,7 +68,7 @@ final class MaskRehearsal {
             out.println("New masks are tried on only " + maxCases + " cases per site; a run uses all.");
         }
         var rehearsal = new MaskRehearsal(run);
-        for (SiteFolder site : sites) {
+        for (SiteFolder site : rehearsal.inDataset(sites)) {
             rehearsal.share(
                     rehearsal.load(site, EvenlySpaced.of(site.cases(Split.TRAIN), maxCases)),
                     /* withholdsSliceOrder= */ false);
@@ -76,6 +77,18 @@ final class MaskRehearsal {
                 "run " + withRealMasks(arguments) + ", or ask the centre to give that last flag to `./asyndgan plan`";
         DatasetPlanner.refusalOf(() -> out.println(rehearsal.describe(remedy)))
                 .ifPresent(e -> out.println("A run on these cases alone would stop. " + e.getMessage()));
+    }
+
+    /** Leaves out the sites that are too small for a denoiser, unless all are, so that only a run without a draft is possible. */
+    private List<SiteFolder> inDataset(List<SiteFolder> sites) {
+        List<SiteFolder> large = sites.stream()
+                .filter(site -> site.cases(Split.TRAIN).stream()
+                                .map(CaseFiles::group)
+                                .distinct()
+                                .count()
+                        >= DenoiserGuard.STANDARD.minPatients())
+                .toList();
+        return run.draftSteps() == 0 || large.isEmpty() ? sites : large;
     }
 
     private SiteDataset load(SiteFolder site, List<CaseFiles> cases) {

@@ -77,7 +77,7 @@ public final class PlanCommand implements Callable<Integer> {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");
         }
-        found.addAll(RunPlanner.rareClasses(run, data));
+        found.addAll(RunPlanner.draftWarnings(run, data));
         Warning.requireAccepted(found, warnings.accepted());
         String json = run.toJson();
         // Fails here if the profiles' names make the file too long for the workers.
@@ -102,7 +102,7 @@ public final class PlanCommand implements Callable<Integer> {
         warnings.forEach(out::println);
         RunSettings run = flags.planner().plan(data);
         List<Warning> lost = new ArrayList<>(ProfileChecks.lostClasses(data, run.dataset()));
-        lost.addAll(RunPlanner.rareClasses(run, data));
+        lost.addAll(RunPlanner.draftWarnings(run, data));
         lost.forEach(out::println);
         if (warnings.isEmpty() && lost.isEmpty()) {
             out.println("No problems found.");

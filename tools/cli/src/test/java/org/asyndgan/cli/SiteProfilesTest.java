@@ -199,7 +199,7 @@ class SiteProfilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 6000, 8.2", "500, 150000, 8.3"})
+    @CsvSource({"20, 6000, 8.1", "500, 150000, 8.2"})
     void planKeepsTheDataSetOfLargeScansPractical(int scans, int slices, String disk) throws IOException {
         new Site().write("a");
         Path profile = profile("a");

@@ -12,7 +12,7 @@ import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Warp;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.RunSettings;
 
@@ -42,12 +42,12 @@ final class DenoiserData {
     private final List<List<String>> lots = List.of(new ArrayList<>(), new ArrayList<>());
 
     private final float[] classWeights;
-    private final ClassMeans means;
+    private final BodyMeans means;
 
     DenoiserData(RunSettings run, SharedMasks masks, PatientSplit split) {
         this.run = run;
         this.slices = new DraftSlices(run, masks, split.rare());
-        var totals = new Totals(run.classes(), run.channels());
+        var totals = new Totals(run.classes(), run.channels(), masks.hasBodies());
         for (int half = 0; half < PatientSplit.HALVES; half++) {
             for (String id : split.masksOf(half)) {
                 TrainingSample sample = split.rare().hidden(masks.draftSample(id));
@@ -56,7 +56,7 @@ final class DenoiserData {
             }
         }
         this.classWeights = Diffusion.classWeights(totals.pixels);
-        this.means = totals.means(run.image().body(), masks);
+        this.means = totals.means(masks);
     }
 
     DraftSlices slices() {
@@ -69,7 +69,7 @@ final class DenoiserData {
         return Arrays.stream(mask.histogram()).skip(firstLabel).sum() > 0;
     }
 
-    ClassMeans means() {
+    BodyMeans means() {
         return means;
     }
 
@@ -109,17 +109,19 @@ final class DenoiserData {
     private static final class Totals {
 
         private final int channels;
+        private final boolean hasBodies;
         private final long[] pixels;
         private final long[] knownPixels;
         private final double[] sums;
         private long outside;
         private long black;
 
-        Totals(int classes, int channels) {
+        Totals(int classes, int channels, boolean hasBodies) {
+            this.hasBodies = hasBodies;
             this.channels = channels;
             this.pixels = new long[classes];
-            this.knownPixels = new long[classes];
-            this.sums = new double[classes * channels];
+            this.knownPixels = new long[BodyMeans.REGIONS];
+            this.sums = new double[BodyMeans.REGIONS * channels];
         }
 
         void add(TrainingSample sample) {
@@ -128,11 +130,12 @@ final class DenoiserData {
                 int k = labels.at(p);
                 pixels[k]++;
                 if (!sample.unlabelled().isUnknown(p)) {
-                    knownPixels[k]++;
+                    int region = BodyMeans.regionOf(k, hasBodies);
+                    knownPixels[region]++;
                     float brightest = -1;
                     for (int c = 0; c < channels; c++) {
                         float value = sample.image().at(c * labels.size() + p);
-                        sums[k * channels + c] += value;
+                        sums[region * channels + c] += value;
                         brightest = Math.max(brightest, value);
                     }
                     if (isFarOutside(labels, p)) {
@@ -152,16 +155,16 @@ final class DenoiserData {
                             == 0;
         }
 
-        /** A class that is not learnt starts from grey, and a channel that it lacks is black. */
-        ClassMeans means(boolean hasBodyClass, SharedMasks masks) {
-            boolean isBlack = hasBodyClass && pixels[BodyMask.BODY] > 0 && outside > 0 && black >= MIN_BLACK * outside;
+        /** A region without known pixels is grey, and a channel that the site lacks is black. */
+        BodyMeans means(SharedMasks masks) {
+            boolean isBlack = hasBodies && outside > 0 && black >= MIN_BLACK * outside;
             FloatTensor values = FloatTensor.generate(
                     i -> isBlack && i < channels ? -1 : sums[i] / Math.max(1, knownPixels[i / channels]),
-                    pixels.length,
+                    BodyMeans.REGIONS,
                     channels,
                     1,
                     1);
-            return new ClassMeans(masks.blanked(values, -1).reshape(pixels.length, channels), isBlack);
+            return new BodyMeans(masks.blanked(values, -1).reshape(BodyMeans.REGIONS, channels), hasBodies, isBlack);
         }
     }
 }

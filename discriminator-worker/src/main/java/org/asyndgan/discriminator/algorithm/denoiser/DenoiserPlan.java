@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.protocol.RunSettings;
@@ -56,6 +56,11 @@ public record DenoiserPlan(
         return Optional.empty();
     }
 
+    /** The length of the training, unless the memorisation check ends it earlier. */
+    public long steps() {
+        return guard.steps(run, masks.imagesByPatient().size());
+    }
+
     /** Reads all images at the draft's size. */
     public PatientSplit split() {
         return PatientSplit.of(this);
@@ -75,7 +80,7 @@ public record DenoiserPlan(
     private static Denoiser architectureOf(RunSettings run) {
         return new Denoiser(
                 run.channels(),
-                run.classes(),
+                run.classLayout().labelledClasses(),
                 1,
                 Math.min(MAX_WIDTH, run.draft().width()));
     }
@@ -88,7 +93,7 @@ public record DenoiserPlan(
     }
 
     /** Opens both halves with the same initial weights, so that they come to differ only by their patients. */
-    SliceDenoiser open(ClassMeans means, DraftSlices slices) {
+    SliceDenoiser open(BodyMeans means, DraftSlices slices) {
         List<DenoisingNetwork> halves = Stream.generate(() -> new DenoisingNetwork(architecture(), seed("weights", 0)))
                 .limit(PatientSplit.HALVES)
                 .toList();

@@ -1,13 +1,16 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 
 /**
@@ -79,6 +82,18 @@ public final class DenoiserTraining implements AutoCloseable {
         }
     }
 
+    /** Reads the denoiser from a site's run state, for measurements; empty unless it has passed. */
+    public static Optional<TrainedDenoiser> stored(DenoiserPlan plan, Path state, Consumer<String> warnings) {
+        Path folder = state.resolve(FOLDER);
+        return SnapshotFolder.latestIn(folder, warnings).flatMap(latest -> {
+            var store = new SnapshotFolder(folder, latest.identity(), warnings);
+            var snapshots = new SnapshotSchedule(store, () -> 0, new SnapshotSchedule.Observer() {});
+            try (DenoiserTraining training = open(plan, snapshots, /* mayTrain= */ false)) {
+                return training.passed();
+            }
+        });
+    }
+
     public boolean isDone() {
         return verdict.isPresent();
     }
@@ -110,7 +125,8 @@ public final class DenoiserTraining implements AutoCloseable {
         var saved = new Result(
                 trained.steps(),
                 trained.keptStep(),
-                trained.means().isBackgroundConstant(),
+                trained.means().hasBodies(),
+                trained.means().isOutsideConstant(),
                 trained.rare(),
                 trained.check(),
                 style.orElse(null),
@@ -138,12 +154,12 @@ public final class DenoiserTraining implements AutoCloseable {
             closest.add(new Reconstruction(
                     mask, saved.rare().hiddenInMask(plan.masks().draftSample(mask)), images.row(closest.size())));
         }
-        FloatTensor means = FloatTensor.adopt(snapshot.tensor(MEANS), plan.run().classes(), channels);
+        FloatTensor means = FloatTensor.adopt(snapshot.tensor(MEANS), BodyMeans.REGIONS, channels);
         return new TrainedDenoiser(
                 saved.steps(),
                 saved.keptStep(),
                 TrainedDenoiser.inHalves(snapshot.tensor(Snapshot.WEIGHTS)),
-                new ClassMeans(means, saved.isBackgroundConstant()),
+                new BodyMeans(means, saved.hasBodies(), saved.isOutsideConstant()),
                 saved.rare(),
                 saved.check(),
                 closest);
@@ -181,7 +197,7 @@ public final class DenoiserTraining implements AutoCloseable {
     }
 
     public long maxSteps() {
-        return plan.run().denoiserSteps();
+        return plan.steps();
     }
 
     /** Whether the last optimiser step has been taken, and the check is under way. */
@@ -250,7 +266,8 @@ public final class DenoiserTraining implements AutoCloseable {
     record Result(
             long steps,
             long keptStep,
-            boolean isBackgroundConstant,
+            boolean hasBodies,
+            boolean isOutsideConstant,
             RareClasses rare,
             MemorisationCheck check,
             StyleCheck styleOrNull,

@@ -50,7 +50,7 @@ final class GuardedTrainer implements AutoCloseable {
 
     GuardedTrainer(DenoiserPlan plan) {
         this.plan = plan;
-        this.maxSteps = plan.run().denoiserSteps();
+        this.maxSteps = plan.steps();
         this.split = plan.split();
         this.data = new DenoiserData(plan.run(), plan.masks(), split);
         this.copies = CopyFinder.forDrafts(plan.run(), plan.masks());

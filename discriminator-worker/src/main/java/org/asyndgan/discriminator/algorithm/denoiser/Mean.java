@@ -13,6 +13,11 @@ public record Mean(double value, double standardError) {
         return new Mean(mean, values.length < 2 ? 0 : Math.sqrt(squares / (values.length - 1) / values.length));
     }
 
+    /** The value plus its standard error. */
+    double upperBound() {
+        return value + standardError;
+    }
+
     /** The midpoint of two independent means. */
     Mean averagedWith(Mean other) {
         return new Mean((value + other.value) / 2, Math.hypot(standardError, other.standardError) / 2);

@@ -5,7 +5,7 @@ import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 
 /**
- * The result of a site's crossover {@link ReconstructionAttack} on its own denoiser.
+ * The result of a site's crossover {@link ReconstructionAttack} on its own denoiser, for one {@link SliceKind}.
  *
  * <p>Each patient is reconstructed by the half that has seen them and by the half that has not, so differences between
  * patients cancel. The centre gets only the mean of the halves; docs/experiments.md has the gaps of attacks on it.
@@ -16,16 +16,19 @@ import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
  *     one memorised patient
  * @param closestUnseen the same for unseen patients
  * @param copies the number of reconstructions that the copy check takes for a copy
- * @param patients the number of patients in both halves together
+ * @param smallerHalf the number of patients in the smaller half
  */
 public record MemorisationCheck(
-        Mean gap, double errorRatio, double closestSeen, double closestUnseen, long copies, int patients) {
+        Mean gap, double errorRatio, double closestSeen, double closestUnseen, long copies, int smallerHalf) {
 
     /** The limit of the gap plus its standard error. */
     public static final double MAX_GAP = 0.18;
 
-    /** The same with fewer than five patients per half, where an attack on the halves' mean has exceeded their own gap. */
+    /** The same with fewer than five patients in a half, where an attack on the halves' mean has exceeded their own gap. */
     private static final double MAX_GAP_OF_SMALL_SITE = 0.10;
+
+    /** A site with fewer patients always has the lower limit. */
+    public static final int MIN_PATIENTS_OF_USUAL_LIMIT = PatientSplit.HALVES * PatientMinimum.COUNT;
 
     public static final double MAX_ERROR_RATIO = 1.5;
 
@@ -44,14 +47,14 @@ public record MemorisationCheck(
     }
 
     public boolean passes() {
-        return gap.value() + gap.standardError() <= maxGap()
+        return gap.upperBound() <= maxGap()
                 && errorRatio <= MAX_ERROR_RATIO
                 && worstPatientGap() <= MAX_PATIENT_GAP
                 && !hasCopy();
     }
 
     private double maxGap() {
-        return PatientMinimum.isMetBy(patients / PatientSplit.HALVES) ? MAX_GAP : MAX_GAP_OF_SMALL_SITE;
+        return PatientMinimum.isMetBy(smallerHalf) ? MAX_GAP : MAX_GAP_OF_SMALL_SITE;
     }
 
     /** Sentences for the site's own staff. The numbers must not leave the site. */

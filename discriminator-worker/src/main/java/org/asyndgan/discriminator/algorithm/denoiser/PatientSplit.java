@@ -21,19 +21,22 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  * A site's patients in two disjoint halves, each of which trains one network of the denoiser.
  *
  * @param halves for each half, the mask ids of each of its patients
+ * @param smallerHalf the number of patients in the smaller half, of which pictures that may show one person count once
  */
-public record PatientSplit(List<List<List<String>>> halves, RareClasses rare) {
+public record PatientSplit(List<List<List<String>>> halves, int smallerHalf, RareClasses rare) {
 
     public static final int HALVES = 2;
 
     /**
      * Divides the patients of each class evenly, starting with the rarest class. The halves take them from opposite ends of
      * a secret order. A class is rare if the site has fewer than five patients with it, or a half fewer than two.
+     * Pictures that may show one person count once, unless all such groups have the class, so that it singles out none.
      */
     static PatientSplit of(DenoiserPlan plan) {
         List<Patient> patients =
                 inSecretOrder(patients(plan.masks()), plan.masks().patients(), plan.siteRandom());
-        List<List<Patient>> groups = new ArrayList<>(inseparable(patients, plan));
+        List<List<Patient>> people = inseparable(patients, plan);
+        List<List<Patient>> groups = new ArrayList<>(people);
         List<List<Patient>> halves = List.of(new ArrayList<>(), new ArrayList<>());
         List<Integer> classes = IntStream.range(0, plan.run().classes())
                 .boxed()
@@ -45,12 +48,20 @@ public record PatientSplit(List<List<List<String>>> halves, RareClasses rare) {
 
         Set<Integer> rare = classes.stream()
                 .filter(k -> count(patients, has(k)) < min
+                        || people.stream()
+                                        .filter(group -> count(group, has(k)) > 0)
+                                        .count()
+                                < Math.min(min, people.size())
                         || halves.stream().anyMatch(half -> count(half, has(k)) < min / HALVES))
                 .collect(Collectors.toSet());
+        Set<Patient> first = Set.copyOf(halves.get(0));
+        int peopleInFirst = (int)
+                people.stream().filter(group -> first.contains(group.get(0))).count();
         return new PatientSplit(
                 halves.stream()
                         .map(half -> half.stream().map(Patient::masks).toList())
                         .toList(),
+                Math.min(peopleInFirst, people.size() - peopleInFirst),
                 new RareClasses(rare, plan.run().classLayout().firstLabelled()));
     }
 

@@ -1,9 +1,11 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
@@ -22,10 +24,14 @@ import org.asyndgan.protocol.RunSettings;
  */
 public final class ReconstructionAttack {
 
-    /** About the number of slices that are attacked per half, unless it has more patients. */
+    /** About the number of slices that are attacked per half and {@link SliceKind}, unless it has more patients. */
     private static final int SLICES = 20;
 
     private static final int MAX_PATIENTS = 64;
+
+    /** If each half has this many patients with a kind of slices, the others are left out, so that they cannot dilute its gap. */
+    private static final int MIN_PATIENTS_OF_KIND = 3;
+
     private static final int KEPT_RECONSTRUCTIONS = 4;
     private static final NoiseSchedule SCHEDULE = NoiseSchedule.karras(8);
 
@@ -35,66 +41,101 @@ public final class ReconstructionAttack {
     /** A reconstruction with less than this fraction of the real image's detail is nearly flat. */
     private static final double MIN_DETAIL = 0.1;
 
-    private final List<Reconstruction> seen = new ArrayList<>();
-    private final List<Reconstruction> unseen = new ArrayList<>();
-    private final List<Mean> gaps = new ArrayList<>();
+    /** By mask id, so that a slice that stands in for both kinds is reconstructed once. */
+    private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
+
+    private final List<MemorisationCheck> checks = new ArrayList<>();
+    private final RunSettings run;
+    private final SliceDenoiser denoiser;
+    private final PatientSplit split;
     private final CopyFinder copies;
-    private final int patientCount;
-    private double closestSeen;
-    private double closestUnseen;
 
     /** Attacks the patients of each half in both halves. */
     ReconstructionAttack(RunSettings run, SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
+        this.run = run;
+        this.denoiser = denoiser;
+        this.split = split;
         this.copies = copies;
-        this.patientCount = split.halves().stream().mapToInt(List::size).sum();
-        for (int half = 0; half < PatientSplit.HALVES; half++) {
-            List<List<DraftSlice>> patients =
-                    targets(run, denoiser.slices(), split.halves().get(half), SLICES);
-            List<Reconstruction> byOwn = reconstruct(denoiser.half(half), LazyList.concat(patients));
-            List<Reconstruction> byOther = reconstruct(denoiser.half(1 - half), LazyList.concat(patients));
-            seen.addAll(byOwn);
-            unseen.addAll(byOther);
-            gaps.add(gap(patients, byOwn.iterator(), byOther.iterator()));
-            // If the masks say little, the other half may reproduce one of its own patients, which is no baseline.
-            closestSeen = Math.max(closestSeen, closest(byOwn, split.masksOf(1 - half)));
-            closestUnseen = Math.max(closestUnseen, closest(byOther, split.masksOf(1 - half)));
+        for (SliceKind kind : SliceKind.values()) {
+            checks.add(check(kind));
         }
     }
 
-    /** The halves count equally, so it cancels if one of them is simply the better network. */
+    /** Returns the result for a kind of slices that fails, or else for the one with the larger gap. */
     MemorisationCheck check() {
+        return Collections.max(
+                checks,
+                Comparator.comparing((MemorisationCheck check) -> !check.passes())
+                        .thenComparingDouble(check -> check.gap().upperBound()));
+    }
+
+    private MemorisationCheck check(SliceKind kind) {
+        List<List<List<String>>> halves = patientsFor(kind);
+        List<Mean> gaps = new ArrayList<>();
+        List<Outcome> all = new ArrayList<>();
+        for (int half = 0; half < PatientSplit.HALVES; half++) {
+            List<List<DraftSlice>> patients = targets(run, kind, denoiser.slices(), halves.get(half), SLICES);
+            all.addAll(attack(half, LazyList.concat(patients)));
+            gaps.add(Mean.of(patients.stream().mapToDouble(this::gap).toArray()));
+        }
+        // The halves count equally, so it cancels if one of them is simply the better network.
         return new MemorisationCheck(
                 gaps.get(0).averagedWith(gaps.get(1)),
-                errorRatio(seen, unseen),
-                closestSeen,
-                closestUnseen,
-                countCopies(seen, copies),
-                patientCount);
+                errorRatio(
+                        all.stream().map(Outcome::seen).toList(),
+                        all.stream().map(Outcome::unseen).toList()),
+                all.stream().mapToDouble(Outcome::closestSeen).max().orElseThrow(),
+                all.stream().mapToDouble(Outcome::closestUnseen).max().orElseThrow(),
+                all.stream().filter(Outcome::isCopy).count(),
+                split.smallerHalf());
+    }
+
+    private List<List<List<String>>> patientsFor(SliceKind kind) {
+        List<List<List<String>>> withKind = split.halves().stream()
+                .map(half -> half.stream()
+                        .filter(ids -> kind.isAmong(run, denoiser.slices().real(ids)))
+                        .toList())
+                .toList();
+        return withKind.stream().allMatch(half -> half.size() >= MIN_PATIENTS_OF_KIND) ? withKind : split.halves();
+    }
+
+    private List<Outcome> attack(int half, List<DraftSlice> slices) {
+        List<DraftSlice> targets = slices.stream()
+                .filter(slice -> !outcomes.containsKey(slice.mask()))
+                .toList();
+        List<Reconstruction> byOwn = reconstruct(denoiser.half(half), targets);
+        List<Reconstruction> byOther = reconstruct(denoiser.half(1 - half), targets);
+        // If the masks say little, the other half may reproduce one of its own patients, which is no baseline.
+        List<String> ignored = split.masksOf(1 - half);
+        for (int i = 0; i < targets.size(); i++) {
+            Reconstruction seen = byOwn.get(i);
+            Reconstruction unseen = byOther.get(i);
+            outcomes.put(
+                    seen.mask(),
+                    new Outcome(
+                            seen,
+                            unseen,
+                            closest(seen, ignored),
+                            closest(unseen, ignored),
+                            countCopies(List.of(seen), copies) > 0));
+        }
+        return slices.stream().map(slice -> outcomes.get(slice.mask())).toList();
     }
 
     /** The few best reconstructions, best first. */
     List<Reconstruction> best() {
-        return seen.stream()
+        return outcomes.values().stream()
+                .map(Outcome::seen)
                 .sorted(Comparator.comparingDouble(Reconstruction::correlation).reversed())
                 .limit(KEPT_RECONSTRUCTIONS)
                 .toList();
     }
 
-    /** Chooses at most {@code max} evenly spaced targets; only slices with a label, if there are any. */
-    public static List<DraftSlice> targets(RunSettings run, List<DraftSlice> slices, int max) {
-        List<Integer> labelled = IntStream.range(0, slices.size())
-                .filter(i -> DenoiserData.hasLabel(run, slices.get(i).sample().labels()))
-                .boxed()
-                .toList();
-        return labelled.isEmpty()
-                ? List.copyOf(EvenlySpaced.of(slices, max))
-                : EvenlySpaced.of(labelled, max).stream().map(slices::get).toList();
-    }
-
     /** Chooses about {@code count} slices, equally many of each patient, given their mask ids. Rare classes are unknown in them. */
-    static List<List<DraftSlice>> targets(RunSettings run, DraftSlices slices, List<List<String>> patients, int count) {
+    static List<List<DraftSlice>> targets(
+            RunSettings run, SliceKind kind, DraftSlices slices, List<List<String>> patients, int count) {
         return attackedPatients(patients).stream()
-                .map(ids -> targets(run, slices.real(ids), (count - 1) / patients.size() + 1).stream()
+                .map(ids -> kind.preferredAmong(run, slices.real(ids), (count - 1) / patients.size() + 1).stream()
                         .map(slice -> slice.with(slices.rare().hiddenInMask(slice.sample())))
                         .toList())
                 .toList();
@@ -115,27 +156,23 @@ public final class ReconstructionAttack {
     }
 
     private static List<Reconstruction> reconstruct(SliceDenoiser denoiser, List<DraftSlice> targets) {
-        return Reconstruction.of(targets, FloatTensor.stack(denoiser.generate(targets, SCHEDULE, FloatTensor::zeros)));
+        return targets.isEmpty()
+                ? List.of()
+                : Reconstruction.of(
+                        targets, FloatTensor.stack(denoiser.generate(targets, SCHEDULE, FloatTensor::zeros)));
     }
 
-    private static Mean gap(
-            List<List<DraftSlice>> patients, Iterator<Reconstruction> byOwn, Iterator<Reconstruction> byOther) {
-        double[] gaps = new double[patients.size()];
-        for (int patient = 0; patient < gaps.length; patient++) {
-            int slices = patients.get(patient).size();
-            for (int slice = 0; slice < slices; slice++) {
-                gaps[patient] +=
-                        (byOwn.next().dampedCorrelation() - byOther.next().dampedCorrelation()) / slices;
-            }
-        }
-        return Mean.of(gaps);
-    }
-
-    private double closest(List<Reconstruction> reconstructions, List<String> withoutMasks) {
-        return reconstructions.stream()
-                .mapToDouble(one -> copies.closest(one.real().withImage(one.image()), one.mask(), withoutMasks))
-                .max()
+    private double gap(List<DraftSlice> ofPatient) {
+        return ofPatient.stream()
+                .map(slice -> outcomes.get(slice.mask()))
+                .mapToDouble(
+                        one -> one.seen().dampedCorrelation() - one.unseen().dampedCorrelation())
+                .average()
                 .orElseThrow();
+    }
+
+    private double closest(Reconstruction one, List<String> withoutMasks) {
+        return copies.closest(one.real().withImage(one.image()), one.mask(), withoutMasks);
     }
 
     /** How many times larger the squared error of the detail is for unseen slices, relative to their real detail. */
@@ -160,6 +197,10 @@ public final class ReconstructionAttack {
                 .filter(one -> finder.isCopy(one.real().withImage(one.image()), one.mask()))
                 .count();
     }
+
+    /** One slice's reconstructions by the half that has seen it and by the other, and what the copy check finds in them. */
+    private record Outcome(
+            Reconstruction seen, Reconstruction unseen, double closestSeen, double closestUnseen, boolean isCopy) {}
 
     /**
      * A real sample and what an attacker gets for its mask. Neither may leave the site.

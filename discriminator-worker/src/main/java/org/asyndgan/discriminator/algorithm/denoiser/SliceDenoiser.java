@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
@@ -22,7 +22,7 @@ import org.asyndgan.nn.diffusion.NoisyBatch;
  * @param networks both halves of the site's denoiser, or one of them
  * @param means of all the site's patients
  */
-public record SliceDenoiser(List<DenoisingNetwork> networks, ClassMeans means, DraftSlices slices)
+public record SliceDenoiser(List<DenoisingNetwork> networks, BodyMeans means, DraftSlices slices)
         implements AutoCloseable {
 
     /** Returns a view of one half, 0 or 1. Do not close it. */
@@ -71,7 +71,8 @@ public record SliceDenoiser(List<DenoisingNetwork> networks, ClassMeans means, D
      *
      * @param noise returns the sampler's noise in a given shape
      */
-    List<FloatTensor> generate(List<DraftSlice> targets, NoiseSchedule schedule, Function<int[], FloatTensor> noise) {
+    public List<FloatTensor> generate(
+            List<DraftSlice> targets, NoiseSchedule schedule, Function<int[], FloatTensor> noise) {
         List<FloatTensor> images = new ArrayList<>();
         for (List<DraftSlice> batch : LazyList.partition(targets, DenoiserData.BATCH_SIZE)) {
             NoisyBatch conditions = conditions(batch);

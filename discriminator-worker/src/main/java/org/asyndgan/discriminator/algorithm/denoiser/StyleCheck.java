@@ -49,7 +49,13 @@ public record StyleCheck(double real, double generated, Mean margin) {
         RunSettings run = plan.run();
         var random = new SplittableRandom(plan.seed("style", 0));
         List<DraftSlice> targets =
-                ReconstructionAttack.targets(run, data.slices(), split.halves().get(1), SLICES).stream()
+                ReconstructionAttack.targets(
+                                run,
+                                SliceKind.LABELLED,
+                                data.slices(),
+                                split.halves().get(1),
+                                SLICES)
+                        .stream()
                         .flatMap(List::stream)
                         .filter(slice ->
                                 DenoiserData.hasLabel(run, slice.sample().labels()))

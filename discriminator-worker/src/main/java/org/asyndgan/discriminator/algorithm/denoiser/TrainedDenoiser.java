@@ -6,7 +6,7 @@ import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack.Reconstruction;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 
 /**
  * The frozen result of a {@link DenoiserTraining}, whether it has passed its check or not. None of it may leave the site.
@@ -20,7 +20,7 @@ public record TrainedDenoiser(
         long steps,
         long keptStep,
         FloatTensor weights,
-        ClassMeans means,
+        BodyMeans means,
         RareClasses rare,
         MemorisationCheck check,
         List<Reconstruction> closest) {

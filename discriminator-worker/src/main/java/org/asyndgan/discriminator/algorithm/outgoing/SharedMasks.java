@@ -198,6 +198,11 @@ public final class SharedMasks {
         return views.size();
     }
 
+    /** Whether the masks have the body class, so that class 0 is the air around the patient. */
+    public boolean hasBodies() {
+        return hasBodies;
+    }
+
     public SiteId site() {
         return site;
     }

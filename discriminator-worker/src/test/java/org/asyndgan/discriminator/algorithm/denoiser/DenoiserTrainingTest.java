@@ -13,12 +13,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
+import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.imaging.dataset.PngFile;
@@ -28,7 +31,8 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
+import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -43,6 +47,80 @@ class DenoiserTrainingTest {
     private static final RunSettings LONG_RUN = RUN.with(Map.of("draft.siteSteps", 400, "draft.width", 16));
 
     private final MemorySnapshots snapshots = new MemorySnapshots();
+
+    @Test
+    void trainsFiftyStepsPerPatientUnlessTheRunAsksForFewer() {
+        RunSettings run = RUN.with("draft.siteSteps", 1000);
+
+        assertThat(plan(run, patients(7)).steps()).isEqualTo(350);
+        assertThat(plan(run, patients(21)).steps()).isEqualTo(1000);
+    }
+
+    @Test
+    @Tag("long")
+    void noticesMemorisationOfOnlyTheSlicesWithoutALabel() {
+        // Each patient has a slice with a body of its own, and the same labelled slice as all others.
+        RunSettings run = LONG_RUN.with("image.body", true);
+        List<TrainingSample> slices = patients(10).stream()
+                .flatMap(own -> Stream.of(inClass(1, own), inClass(2, SmallSite.patient(99))))
+                .toList();
+        DenoiserPlan plan = plan(run, slices);
+        List<List<String>> patients =
+                LazyList.partition(LazyList.concat(plan.masks().idsOfCases()), 2);
+        var split = new PatientSplit(LazyList.partition(patients, 5), 5, new RareClasses(Set.of(), 2));
+
+        MemorisationCheck check = checkAfter(300, plan, split);
+
+        assertThat(check.gap().value()).isGreaterThan(MemorisationCheck.MAX_GAP);
+    }
+
+    @Test
+    void theSmallerHalfDecidesTheLimitAndSimilarPicturesCountOnce() {
+        List<TrainingSample> frames = new ArrayList<>(patients(7));
+        frames.addAll(Collections.nCopies(5, SmallSite.patient(0)));
+
+        assertThat(plan(RUN, frames).split().smallerHalf()).isLessThan(4);
+        assertThat(DenoiserTraining.completed(plan(RUN, frames)).description()).contains("sum 0.10");
+        assertThat(DenoiserTraining.completed(plan(RUN, patients(30))).description())
+                .contains("sum 0.18");
+    }
+
+    @Test
+    void aClassInTheFramesOfTwoPeopleIsRare() {
+        List<TrainingSample> frames = IntStream.range(0, 40)
+                .mapToObj(i -> inClass(i / 5 < 2 ? 2 : 1, SmallSite.patient(i / 5)))
+                .toList();
+
+        assertThat(plan(RUN.with("image.labels", List.of(0, 1, 2)), frames)
+                        .split()
+                        .rare()
+                        .indices())
+                .contains(2)
+                .doesNotContain(0);
+    }
+
+    private static TrainingSample inClass(int k, TrainingSample sample) {
+        return new TrainingSample(
+                sample.image(),
+                LabelMap.generate(SIDE, SIDE, 3, p -> k * sample.labels().at(p)));
+    }
+
+    /** Trains without augmentation. */
+    private static MemorisationCheck checkAfter(int steps, DenoiserPlan plan, PatientSplit split) {
+        var data = new DenoiserData(plan.run(), plan.masks(), split);
+        var random = new SplittableRandom(1);
+        try (SliceDenoiser denoiser = plan.open(data.means(), data.slices())) {
+            for (int half = 0; half < 2; half++) {
+                var trainer = new DenoiserTrainer(denoiser.networks().get(half), DenoiserTrainer.SITE_MUON_RATE);
+                for (int step = 0; step < steps; step++) {
+                    denoiser.learn(half, data.batch(half, random, false), data.classWeights(), random);
+                    trainer.step((double) step / steps);
+                }
+            }
+            return new ReconstructionAttack(plan.run(), denoiser, split, CopyFinder.forDrafts(plan.run(), plan.masks()))
+                    .check();
+        }
+    }
 
     @Test
     @Tag("long")
@@ -68,7 +146,7 @@ class DenoiserTrainingTest {
         DenoiserTraining training = DenoiserTraining.completed(plan(hostile, patients(20)));
 
         TrainedDenoiser trained = training.passed().orElseThrow();
-        assertThat(trained.steps()).isLessThan(5000);
+        assertThat(trained.steps()).isLessThan(training.maxSteps());
         assertThat(trained.keptStep()).isLessThan(trained.steps());
         assertThat(trained.keptStep()).isGreaterThanOrEqualTo(trained.steps() - 100);
         assertThat(trained.closest().get(0).correlation()).isLessThan(0.7);
@@ -216,7 +294,8 @@ class DenoiserTrainingTest {
             }
         }
         assertThat(DenoiserTraining.completed(plan(RUN, striped)).passed()).isPresent();
-        assertThat(DenoiserTraining.completed(plan(checked, patients(12))).passed())
+        assertThat(DenoiserTraining.completed(plan(checked.with("draft.siteSteps", 100), patients(30)))
+                        .passed())
                 .isPresent();
     }
 
@@ -239,12 +318,12 @@ class DenoiserTrainingTest {
 
     @Test
     void fixesTheOutsideOfTheBodyOnlyIfItIsBlack() {
-        assertThat(meansWithOutside(-1).isBackgroundConstant()).isTrue();
+        assertThat(meansWithOutside(-1).isOutsideConstant()).isTrue();
         assertThat(meansWithOutside(-1).values().at(0)).isEqualTo(-1);
-        assertThat(meansWithOutside(-0.9).isBackgroundConstant()).isFalse();
+        assertThat(meansWithOutside(-0.9).isOutsideConstant()).isFalse();
     }
 
-    private static ClassMeans meansWithOutside(double value) {
+    private static BodyMeans meansWithOutside(double value) {
         RunSettings run = RUN.with("image.body", true);
         List<TrainingSample> samples = patients(5).stream()
                 .map(sample -> new TrainingSample(
@@ -296,7 +375,7 @@ class DenoiserTrainingTest {
     void aSiteWithFewerThanTenPatientsHasALowerLimit() {
         assertThat(DenoiserTraining.completed(plan(RUN, patients(9))).description())
                 .contains("limit of their sum 0.10");
-        assertThat(new MemorisationCheck(Mean.of(0.13), 1, 0, 0, 0, 9).passes()).isFalse();
+        assertThat(new MemorisationCheck(Mean.of(0.13), 1, 0, 0, 0, 4).passes()).isFalse();
         assertThat(check(Mean.of(0.13), 1).passes()).isTrue();
     }
 
@@ -310,7 +389,7 @@ class DenoiserTrainingTest {
     }
 
     private static MemorisationCheck withClosest(double seen, double unseen, long copies) {
-        return new MemorisationCheck(Mean.of(0), 1, seen, unseen, copies, 10);
+        return new MemorisationCheck(Mean.of(0), 1, seen, unseen, copies, 5);
     }
 
     @Test
@@ -345,7 +424,7 @@ class DenoiserTrainingTest {
     }
 
     private static MemorisationCheck check(Mean gap, double errorRatio) {
-        return new MemorisationCheck(gap, errorRatio, 0, 0, 0, 10);
+        return new MemorisationCheck(gap, errorRatio, 0, 0, 0, 5);
     }
 
     private DenoiserTraining open(DenoiserPlan plan) {

@@ -31,7 +31,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
 
 /**
  * Everything that is needed to generate cases after a run, as one safetensors file. It contains no real mask, but the
- * names and class means of the sites that were in the data set.
+ * names and mean intensities of the sites that were in the data set.
  *
  * @param weights the moving average of the generator's weights
  * @param schedule the noise levels at which the draft network has learnt, if there is one
@@ -138,13 +138,18 @@ public record GeneratorFile(
                         examples.get(i).fieldOfView()));
     }
 
+    /** The sites whose styles the data set has. */
+    public List<SiteId> sites() {
+        return styles.stream().map(Style::site).toList();
+    }
+
     /** Returns a site's style; throws {@link IllegalArgumentException} if the generator has none of that name. */
     public Style style(String site) {
         return styles.stream()
                 .filter(style -> style.site().slug().equals(site))
                 .findAny()
-                .orElseThrow(() -> new IllegalArgumentException("The generator has no style " + site
-                        + "; choose one of " + styles.stream().map(Style::site).toList()));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The generator has no style " + site + "; choose one of " + sites()));
     }
 
     /** A new mask as {@link PackedLabels}, and the style that the data set gave it. */

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.Seed;
@@ -142,9 +143,11 @@ public final class SyntheticDataset {
     }
 
     private List<Integer> unlearntClasses() {
-        Set<SiteId> learnt = generator.state().learnt(run.weighting()).keySet();
+        Set<SiteId> inUse = generator.members().keySet().stream()
+                .filter(generator.state()::isInUse)
+                .collect(Collectors.toSet());
         return IntStream.range(run.classLayout().firstLabelled(), run.classes())
-                .filter(k -> isShown(k, learnt) && generator.isMissingFromDraft(k))
+                .filter(k -> isShown(k, inUse) && generator.isMissingFromDraft(k))
                 .boxed()
                 .toList();
     }

@@ -12,7 +12,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
 /**
- * Derives the sites' styles from their answers. A style can hold other sites' class means, so snapshots do not store it.
+ * Derives the sites' styles from their answers. A style can hold other sites' means, so snapshots do not store it.
  *
  * @param sites those that have had a batch, in the order of their rows of the site embedding
  */
@@ -37,7 +37,7 @@ public record DraftStyles(
                 .orElse(DraftStyle.NONE);
     }
 
-    /** A class or channel for which the site has never answered gets the mean of the {@code usable} sites. */
+    /** A channel for which the site has never answered gets the mean of the {@code usable} sites. */
     DraftStyle own(SiteId site, Set<SiteId> usable) {
         IntensitySums own = sums.apply(site);
         IntensitySums all = pooled(usable);

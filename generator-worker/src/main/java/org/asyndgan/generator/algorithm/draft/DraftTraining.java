@@ -105,7 +105,7 @@ public final class DraftTraining {
         return seed.at(purpose).at(batch.site().slug()).at(batch.sequence()).random();
     }
 
-    /** Starts from the class means plus the strongest noise. A mask without a label is half as likely as others. */
+    /** Starts from the mean intensities plus the strongest noise. A mask without a label is half as likely as others. */
     private NoisySample newChain(SiteId site, DraftStyle style, SplittableRandom random) {
         MaskUse use;
         DraftMask mask;
@@ -114,7 +114,7 @@ public final class DraftTraining {
             mask = masks.draftMask(site, use);
         } while (!hasLabel(mask.labels()) && random.nextBoolean());
         FloatTensor means =
-                style.classMeans().paint(FloatTensor.stack(List.of(mask.labels().oneHot())));
+                style.bodyMeans().paint(FloatTensor.stack(List.of(mask.labels().oneHot())));
         var first = new NoiseLevel(0);
         FloatTensor noisy = means.plus(first.sigma(), Diffusion.noise(random, means.shape()));
         return chain(use, mask, first, noisy.row(0), means.row(0));
@@ -168,7 +168,8 @@ public final class DraftTraining {
                 .mapToObj(row -> chains.get(row).withDenoised(bounded(answer.row(row), chains.get(row))))
                 .toList();
         if (!answer.isAllNaN()) {
-            site.remember(answered, (int) Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
+            site.remember(answered, masks.hasBodies(batch.site()), (int)
+                    Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
         }
         SplittableRandom random = random("fold", batch);
         site.idle.addAll(advance(chains, answered, styles().own(batch.site(), shares.keySet()), random));
@@ -218,25 +219,17 @@ public final class DraftTraining {
     }
 
     private static NoisyBatch inputOf(List<NoisySample> samples, List<DraftStyle> styles) {
-        FloatTensor masks =
-                NoisySample.stack(samples, sample -> sample.mask().labels().oneHot());
-        List<FloatTensor> means = new ArrayList<>();
-        List<FloatTensor> fixed = new ArrayList<>();
         float[] sigmas = new float[samples.size()];
         for (int row = 0; row < sigmas.length; row++) {
-            FloatTensor mask = masks.rows(row, row + 1);
-            means.add(styles.get(row).classMeans().paint(mask));
-            fixed.add(styles.get(row).classMeans().fixed(mask));
             sigmas[row] = samples.get(row).level().sigma();
         }
-        return new NoisyBatch(
-                NoisySample.stack(samples, NoisySample::image),
-                sigmas,
-                masks,
-                NoisySample.stack(samples, sample -> sample.mask().context()),
-                styles.stream().mapToInt(DraftStyle::index).toArray(),
-                FloatTensor.concatRows(means),
-                FloatTensor.concatRows(fixed));
+        return NoisyBatch.ofMeans(
+                        NoisySample.stack(
+                                samples, sample -> sample.mask().labels().oneHot()),
+                        NoisySample.stack(samples, sample -> sample.mask().context()),
+                        styles.stream().mapToInt(DraftStyle::index).toArray(),
+                        styles.stream().map(DraftStyle::bodyMeans).toList())
+                .with(NoisySample.stack(samples, NoisySample::image), sigmas);
     }
 
     /** Takes one training step on answers that are sampled uniformly from the buffers of these sites. */
@@ -405,7 +398,7 @@ public final class DraftTraining {
                             .hasContext());
         }
 
-        /** Forgets a site's samples and class means. It keeps its place, so the others keep their embeddings. */
+        /** Forgets a site's samples and mean intensities. It keeps its place, so the others keep their embeddings. */
         public State without(SiteId site) {
             return new State(
                     updates,

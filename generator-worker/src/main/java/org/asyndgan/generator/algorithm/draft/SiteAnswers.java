@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What the draft training holds of one site: its sampling chains, its latest answers and its class means. */
+/** What the draft training holds of one site: its sampling chains, its latest answers and its mean intensities. */
 final class SiteAnswers {
 
     /** Enough chains that a batch mixes noise levels, and few enough that each advances while the network is similar. */
@@ -40,14 +40,14 @@ final class SiteAnswers {
         open.put(sequence, chains);
     }
 
-    /** Adds answers to the buffer and the class means, and forgets the oldest beyond {@code capacity}. */
-    void remember(List<NoisySample> answers, int capacity) {
-        answers.forEach(answer -> sums.add(answer.mask().labels(), answer.denoised()));
+    /** Adds answers to the buffer and the mean intensities, and forgets the oldest beyond {@code capacity}. */
+    void remember(List<NoisySample> answers, boolean hasBodies, int capacity) {
+        answers.forEach(answer -> sums.add(answer.mask().labels(), hasBodies, answer.denoised()));
         buffer.addAll(answers);
         buffer.subList(0, Math.max(0, buffer.size() - capacity)).clear();
     }
 
-    /** Frees everything except the class means. */
+    /** Frees everything except the mean intensities. */
     void clear() {
         idle.clear();
         open.clear();

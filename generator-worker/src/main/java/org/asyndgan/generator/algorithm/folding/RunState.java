@@ -184,21 +184,25 @@ public record RunState(
 
     /** Returns π_j among the sites with a denoiser whose answers may be used, whether they are present or not. */
     Map<SiteId, Double> draftShares(SiteWeighting weighting) {
-        return inStage(shares(
-                weighting,
-                site -> members.get(site).status().allowsUse()
-                        && (members.get(site).hasDenoiser()
-                                || members.get(site).draft().gradients() > 0)));
+        return inStage(shares(weighting, this::mayGetCases));
     }
 
-    /** Returns π_j among the sites that the generator has learnt, from their denoiser or their discriminator. */
+    /**
+     * Returns π_j among the sites that the generator has learnt, which are those of the data set. In a run with a draft,
+     * that takes a denoiser: cases in a borrowed style add nothing, and no site has checked them.
+     */
     public Map<SiteId, Double> learnt(SiteWeighting weighting) {
-        Set<SiteId> byDraft = learntByDraft(weighting);
-        boolean hasNoFold = version.step() == 0;
+        Function<Member, Contribution> stage = draftSteps > 0 ? Member::draft : Member::contribution;
         return shares(
                 weighting,
-                site -> members.get(site).status().allowsUse()
-                        && (hasNoFold || byDraft.contains(site) || hasTaught(site, Member::contribution, weighting)));
+                site -> version.step() == 0 ? mayGetCases(site) : isInUse(site) && hasTaught(site, stage, weighting));
+    }
+
+    /** Whether a member can be among the {@link #learnt} sites when the run ends. */
+    public boolean mayGetCases(SiteId site) {
+        Member member = members.get(site);
+        return isInUse(site)
+                && (draftSteps == 0 || member.hasDenoiser() || member.draft().gradients() > 0);
     }
 
     /** The sites whose status allows their use, and whose style the draft network has learnt. */

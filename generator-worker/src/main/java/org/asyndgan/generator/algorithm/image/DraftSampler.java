@@ -92,7 +92,7 @@ public final class DraftSampler {
         Arrays.fill(styles, draft.index());
         FloatTensor drafts = schedule.sample(
                 network::denoise,
-                NoisyBatch.ofMeans(oneHot, context, styles, draft.classMeans()),
+                NoisyBatch.ofMeans(oneHot, context, styles, draft.bodyMeans()),
                 (round, sigma) -> noise(round, sigma, masks.size()));
 
         return IntStream.range(0, masks.size()).mapToObj(drafts::row).toList();

@@ -7,7 +7,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorKind;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.protocol.RunSettings;
@@ -16,7 +16,7 @@ import org.asyndgan.protocol.RunSettings;
  * What the draft network needs to imitate the denoiser of one site.
  *
  * @param index the site's row of the site embedding, 0 to {@value #COUNT} - 1; 0 for all sites without a site code
- * @param means the mean intensity of each class and channel, [K, C] row-major, in [-1, 1]
+ * @param means the mean intensity of each channel outside and inside the body, [2, C] row-major, in [-1, 1]
  * @param hasBodies whether the site's masks have the body class, so that class 0 is the air around the patient
  * @param isBackgroundBlack whether that air is always -1
  * @param hasContext whether the site has shared the order of its slices; if not, its denoiser has seen no context
@@ -24,7 +24,7 @@ import org.asyndgan.protocol.RunSettings;
 public record DraftStyle(
         int index, int channels, List<Float> means, boolean hasBodies, boolean isBackgroundBlack, boolean hasContext) {
 
-    /** The rows of the site embedding. Further sites share a row, and differ only in their class means. */
+    /** The rows of the site embedding. Further sites share a row, and differ only in their means. */
     public static final int COUNT = 64;
 
     /** The style in a run without a draft. */
@@ -38,7 +38,10 @@ public record DraftStyle(
     public static Optional<Denoiser> architecture(RunSettings run) {
         return run.generator().kind() == GeneratorKind.REFINER
                 ? Optional.of(new Denoiser(
-                        run.channels(), run.classes(), COUNT, run.draft().width()))
+                        run.channels(),
+                        run.classLayout().labelledClasses(),
+                        COUNT,
+                        run.draft().width()))
                 : Optional.empty();
     }
 
@@ -48,8 +51,9 @@ public record DraftStyle(
         return architecture(run).map(draft -> new DenoisingNetwork(draft, seed));
     }
 
-    public ClassMeans classMeans() {
-        return new ClassMeans(FloatTensor.generate(means::get, means.size() / channels, channels), isBackgroundBlack);
+    public BodyMeans bodyMeans() {
+        return new BodyMeans(
+                FloatTensor.generate(means::get, BodyMeans.REGIONS, channels), hasBodies, isBackgroundBlack);
     }
 
     /**

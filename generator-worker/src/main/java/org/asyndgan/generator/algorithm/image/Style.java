@@ -8,7 +8,8 @@ import org.asyndgan.protocol.SiteId;
  * What the generator needs to imitate one site.
  *
  * @param hasBodies whether the site shares bodies; without them, class 0 includes the patient
- * @param draft the site's own, or that of another site if the draft network has not learnt from this one
+ * @param draft the site's own, or that of another site if the draft network has not learnt from this one. Such a
+ *     style only serves to train the refiner
  */
 public record Style(SiteId site, boolean hasBodies, DraftStyle draft) {
 

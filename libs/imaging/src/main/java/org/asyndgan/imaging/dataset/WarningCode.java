@@ -25,6 +25,7 @@ public enum WarningCode {
     NEAR_DUPLICATES(Severity.MINOR),
     NO_TEST_CASES(Severity.MINOR),
     FEW_IMAGES(Severity.MINOR),
+    SMALL_SITE(Severity.MINOR),
 
     VOLUME_FILES(Severity.MINOR),
     MIXED_PLANES(Severity.MINOR),

@@ -16,6 +16,11 @@ public record ClassLayout(int labels, boolean hasBody) {
         return labels + offset();
     }
 
+    /** The number of classes other than the background and the body. */
+    public int labelledClasses() {
+        return labels - 1;
+    }
+
     /** The first class that is neither the background nor the body. */
     public int firstLabelled() {
         return classOf(1);

@@ -58,6 +58,10 @@ public final class DataProfile {
         return training.size();
     }
 
+    public long trainingPatients() {
+        return training.stream().mapToLong(SiteProfile::patients).sum();
+    }
+
     /** The number of annotated pictures or slices in all training cases. */
     public long trainingImages() {
         return training.stream().mapToLong(SiteProfile::trainingImages).sum();
@@ -209,10 +213,11 @@ public final class DataProfile {
         return Grid.pooled(training.stream().map(SiteProfile::grid).toList()).averagedOver(byPatient);
     }
 
-    /** The smallest {@link ClassProfile#width} at any site, as a fraction of its field of view; 1 if none is known. */
+    /** The smallest {@link ClassProfile#width} that five patients of a site have, as a fraction of its field of view; 1 if none is known. */
     public double relativeWidthOfThinnestClass() {
         return training.stream()
                 .flatMapToDouble(site -> site.classes().values().stream()
+                        .filter(one -> PatientMinimum.isMetBy(one.patients()))
                         .mapToDouble(one -> one.width().mean() / site.grid().fieldOfView()))
                 .min()
                 .orElse(1);
@@ -236,8 +241,6 @@ public final class DataProfile {
 
     /** The strongest augmentation that keeps each class on its side. */
     public Augmentation symmetryLimit() {
-        return Laterality.limit(
-                training.stream().map(SiteProfile::laterality).toList(),
-                training.stream().mapToLong(SiteProfile::patients).sum());
+        return Laterality.limit(training.stream().map(SiteProfile::laterality).toList(), trainingPatients());
     }
 }

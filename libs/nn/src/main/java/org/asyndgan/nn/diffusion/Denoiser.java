@@ -17,15 +17,17 @@ import org.asyndgan.nn.network.Architecture;
 /**
  * A four-level U-Net without normalisation or attention that denoises a whole slice, given its mask, context and noise level σ.
  *
- * <p>It works on the residual r = x − μ, where μ is the image of class means. Per pixel it predicts a clean residual c
+ * <p>It works on the residual r = x − μ, where μ is the image of {@link BodyMeans}. Per pixel it predicts a clean residual c
  * and a weight t in (0, 1) for the noisy one: D(x) = μ + (1 − t) · 0.2 c + t · r. Run it with {@link DenoisingNetwork}.
  *
+ * <p>Only the first convolution sees the labels. A direct path to the output would copy their exact outline into the image.
+ *
  * @param channels image channels, C
- * @param classes mask channels K, including background and body
+ * @param labels the number of labelled classes, which are the last channels of a mask
  * @param styles entries of the site embedding; 1 at a site
  * @param width channels of the first level
  */
-public record Denoiser(int channels, int classes, int styles, int width) implements Architecture {
+public record Denoiser(int channels, int labels, int styles, int width) implements Architecture {
 
     /** Height and width must be multiples of this. */
     public static final int SIZE_MULTIPLE = 16;
@@ -34,7 +36,8 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
 
     private static final String RESIDUAL = "residual";
     private static final String NORMALIZED = "normalized";
-    private static final String MASK = "mask";
+    private static final String REGIONS = "regions";
+    private static final String LABELS = "labels";
     private static final String POSITION = "position";
     private static final String CONTEXT = "context";
     private static final String LEVEL = "level";
@@ -48,17 +51,18 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
     private static final int FREQUENCIES = 8;
     private static final int CONTEXT_MAPS = 3;
     private static final float CONTEXT_GAIN = 2;
+    private static final float LABEL_GAIN = 2;
 
-    /** The assumed standard deviation of clean pixels within a class. */
+    /** The assumed standard deviation of clean pixels around their mean. */
     private static final float SPREAD = 0.2f;
 
     /** The noise level at which an untrained network gives the noisy pixel the weight ½. */
     private static final double HALF_TRUST_SIGMA = 0.06;
 
     public Denoiser {
-        if (channels < 1 || classes < 1 || styles < 1 || width < 1) {
+        if (channels < 1 || labels < 1 || styles < 1 || width < 1) {
             throw new IllegalArgumentException("A denoiser needs at least 1 of each, but has " + channels
-                    + " channels, " + classes + " classes, " + styles + " styles and width " + width);
+                    + " channels, " + labels + " labels, " + styles + " styles and width " + width);
         }
     }
 
@@ -69,7 +73,7 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
 
     @Override
     public void forward(Graph graph) {
-        Value features = graph.input(NORMALIZED, channels).concat(graph.input(MASK, classes));
+        Value features = graph.input(NORMALIZED, channels).concat(graph.input(REGIONS, BodyMeans.REGIONS));
         Value level = linear(graph.vectorInput(LEVEL, 2 * FREQUENCIES), "level", EMBEDDING, 1)
                 .silu();
         var table = new Initializer.Normal(0, 0.1);
@@ -78,7 +82,7 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
         Value embedding = style.plus(level);
 
         Value place = graph.input(POSITION, 2).concat(graph.input(CONTEXT, CONTEXT_MAPS));
-        Value hidden = unet(features.concat(place), embedding);
+        Value hidden = unet(features.concat(graph.input(LABELS, labels)).concat(place), embedding);
         Value head =
                 conv(hidden, HEAD, Geometry.same(width, 8 * channels, 3), 0, 0).pixelShuffle();
         Value mix = linear(embedding, "mix", 2 * channels * features.channels(), 0);
@@ -137,6 +141,7 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
     NamedTensors inputs(NoisyBatch batch) {
         FloatTensor images = batch.images();
         int size = batch.size();
+        int classes = batch.masks().dim(1);
         if (images.dim(2) % SIZE_MULTIPLE != 0 || images.dim(3) % SIZE_MULTIPLE != 0) {
             throw new IllegalArgumentException(
                     "The denoiser was given " + images + "; height and width must be multiples of " + SIZE_MULTIPLE);
@@ -146,7 +151,8 @@ public record Denoiser(int channels, int classes, int styles, int width) impleme
         FloatTensor free = free(batch);
         return NamedTensors.of(RESIDUAL, residual)
                 .with(NORMALIZED, normalized(residual, free, sigmas))
-                .with(MASK, batch.masks())
+                .with(REGIONS, batch.regions())
+                .with(LABELS, batch.masks().channels(classes - labels, classes).times(LABEL_GAIN))
                 .with(POSITION, position(size, images.dim(2), images.dim(3)))
                 .with(CONTEXT, batch.context().times(CONTEXT_GAIN))
                 .with(LEVEL, levelFeatures(sigmas))

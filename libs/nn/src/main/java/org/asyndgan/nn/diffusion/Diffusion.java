@@ -122,7 +122,7 @@ public final class Diffusion {
 
     /** Returns each pixel's class weight, averaged over 3 × 3 pixels with zero padding, as [B, 1, H, W]. */
     public static FloatTensor pixelWeights(FloatTensor masks, float[] classWeights) {
-        FloatTensor weights = new ClassMeans(FloatTensor.of(classWeights, classWeights.length, 1), false).paint(masks);
+        FloatTensor weights = mixed(masks, FloatTensor.of(classWeights, classWeights.length, 1));
         int height = masks.dim(2);
         int width = masks.dim(3);
         float[] smoothed = new float[weights.size()];
@@ -140,6 +140,30 @@ public final class Diffusion {
             }
         }
         return FloatTensor.adopt(smoothed, weights.shape());
+    }
+
+    /** Multiplies each pixel of masks [B, K, H, W] by a table [K, C], and returns [B, C, H, W]. */
+    static FloatTensor mixed(FloatTensor masks, FloatTensor table) {
+        int classes = table.dim(0);
+        int channels = table.dim(1);
+        if (masks.rank() != 4 || masks.dim(1) != classes) {
+            throw new IllegalArgumentException("There are values for " + classes + " classes, but masks of " + masks);
+        }
+        int plane = masks.dim(2) * masks.dim(3);
+        float[] images = new float[masks.dim(0) * channels * plane];
+        float[] mask = new float[plane];
+        for (int map = 0; map < masks.dim(0) * channels; map++) {
+            float[] image = new float[plane];
+            for (int k = 0; k < classes; k++) {
+                masks.copyTo((map / channels * classes + k) * plane, mask, 0, plane);
+                float value = table.at(k * channels + map % channels);
+                for (int i = 0; i < plane; i++) {
+                    image[i] += value * mask[i];
+                }
+            }
+            System.arraycopy(image, 0, images, map * plane, plane);
+        }
+        return FloatTensor.adopt(images, masks.dim(0), channels, masks.dim(2), masks.dim(3));
     }
 
     /** Returns a copy of maps in the images' shape; maps [B, 1, H, W] are repeated for each channel. */

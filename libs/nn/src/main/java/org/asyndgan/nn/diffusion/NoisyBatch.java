@@ -1,6 +1,10 @@
 package org.asyndgan.nn.diffusion;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -11,8 +15,9 @@ import org.asyndgan.base.FloatTensor;
  * @param masks [B, K, H, W], one-hot or soft
  * @param context [B, 3, H, W] in [−1, 1], which says where each slice lies in its volume; 0 for pictures
  * @param styles each sample's index in the site embedding
- * @param means μ, [B, C, H, W]; see {@link ClassMeans#paint}
- * @param fixed [B, 1, H, W], 1 where the clean image is known to equal μ and otherwise 0; see {@link ClassMeans#fixed}
+ * @param regions [B, 2, H, W], the outside and the inside of the body
+ * @param means μ, [B, C, H, W]; see {@link BodyMeans#paint}
+ * @param fixed [B, 1, H, W], 1 where the clean image is known to equal μ and otherwise 0
  */
 @SuppressWarnings("ArrayRecordComponent") // an argument list, never compared
 public record NoisyBatch(
@@ -21,6 +26,7 @@ public record NoisyBatch(
         FloatTensor masks,
         FloatTensor context,
         int[] styles,
+        FloatTensor regions,
         FloatTensor means,
         FloatTensor fixed) {
 
@@ -41,12 +47,32 @@ public record NoisyBatch(
         }
     }
 
-    /** Returns a batch whose images are their class means, to be replaced by {@link #with}. */
-    public static NoisyBatch ofMeans(FloatTensor masks, FloatTensor context, int[] styles, ClassMeans means) {
-        FloatTensor painted = means.paint(masks);
+    /** Returns a batch whose images are their means, to be replaced by {@link #with}. */
+    public static NoisyBatch ofMeans(FloatTensor masks, FloatTensor context, int[] styles, BodyMeans means) {
+        return ofMeans(masks, context, styles, Collections.nCopies(styles.length, means));
+    }
+
+    /** Returns such a batch with separate means for each sample. */
+    public static NoisyBatch ofMeans(FloatTensor masks, FloatTensor context, int[] styles, List<BodyMeans> means) {
+        FloatTensor painted = byRow(means, masks, BodyMeans::paint);
         float[] sigmas = new float[styles.length];
         Arrays.fill(sigmas, 1);
-        return new NoisyBatch(painted, sigmas, masks, context, styles, painted, means.fixed(masks));
+        return new NoisyBatch(
+                painted,
+                sigmas,
+                masks,
+                context,
+                styles,
+                byRow(means, masks, BodyMeans::regions),
+                painted,
+                byRow(means, masks, BodyMeans::fixed));
+    }
+
+    private static FloatTensor byRow(
+            List<BodyMeans> means, FloatTensor masks, BiFunction<BodyMeans, FloatTensor, FloatTensor> maps) {
+        return FloatTensor.concatRows(IntStream.range(0, masks.dim(0))
+                .mapToObj(row -> maps.apply(means.get(row), masks.rows(row, row + 1)))
+                .toList());
     }
 
     /** The number of samples, B. */
@@ -56,6 +82,6 @@ public record NoisyBatch(
 
     /** Returns a batch with other images and noise levels, under the same conditions. */
     public NoisyBatch with(FloatTensor otherImages, float[] otherSigmas) {
-        return new NoisyBatch(otherImages, otherSigmas, masks, context, styles, means, fixed);
+        return new NoisyBatch(otherImages, otherSigmas, masks, context, styles, regions, means, fixed);
     }
 }

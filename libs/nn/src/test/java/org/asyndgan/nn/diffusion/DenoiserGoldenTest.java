@@ -8,6 +8,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.network.SafeTensors;
@@ -15,6 +16,8 @@ import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The denoiser, its training and its sampler against PyTorch: src/test/golden/denoiser.py computed the numbers. */
 class DenoiserGoldenTest {
@@ -25,8 +28,8 @@ class DenoiserGoldenTest {
     private static final int STORED_STRIDE = 23;
     private static final int[] STYLES = {1, 0};
     private static final float[] SIGMAS = {0.08f, 1.5f};
-    private static final ClassMeans MEANS =
-            new ClassMeans(FloatTensor.of(new float[] {-1, -1, 0.3f, -0.2f, -0.4f, 0.6f}, CLASSES, 2), true);
+    private static final BodyMeans MEANS =
+            new BodyMeans(FloatTensor.of(new float[] {-1, -1, 0.3f, -0.2f}, 2, 2), true, true);
 
     private final FloatTensor draws = uniform(2, 0, 2, PLANE);
     private final FloatTensor masks = FloatTensor.generate(
@@ -34,7 +37,7 @@ class DenoiserGoldenTest {
     private final FloatTensor clean = uniform(2, 1, SHAPE);
     private final NoisyBatch batch = NoisyBatch.ofMeans(masks, uniform(2, 3, 2, 3, 16, 32), STYLES, MEANS)
             .with(Diffusion.addNoise(clean, SIGMAS, uniform(2, 2, SHAPE)), SIGMAS);
-    private final DenoisingNetwork network = new DenoisingNetwork(new Denoiser(2, CLASSES, 2, 4), 1);
+    private final DenoisingNetwork network = new DenoisingNetwork(new Denoiser(2, 1, 2, 4), 1);
     private Map<String, FloatTensor> golden;
 
     @BeforeEach
@@ -52,6 +55,24 @@ class DenoiserGoldenTest {
     @AfterEach
     void close() {
         network.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void labelsReachTheOutputOnlyThroughTheFirstConvolution(boolean hasBodies) {
+        var means = new BodyMeans(MEANS.values(), hasBodies, false);
+        int host = hasBodies ? 1 : 0;
+        FloatTensor merging = FloatTensor.of(new float[] {1, 0, 0, 0, 1, 0, 1 - host, host, 0}, CLASSES, CLASSES);
+        UnaryOperator<FloatTensor> denoised = shown -> network.denoise(
+                NoisyBatch.ofMeans(shown, batch.context(), STYLES, means).with(batch.images(), SIGMAS));
+        FloatTensor unlabelled = Diffusion.mixed(masks, merging);
+        assertThat(denoised.apply(masks)).isNotEqualTo(denoised.apply(unlabelled));
+
+        var weights = new TreeMap<>(StateDictionary.of(network.parameters()));
+        weights.compute("stem.weight", (name, stem) -> stem.times(0));
+        StateDictionary.assign(network.parameters(), weights);
+
+        assertThat(denoised.apply(masks)).isEqualTo(denoised.apply(unlabelled));
     }
 
     @Test

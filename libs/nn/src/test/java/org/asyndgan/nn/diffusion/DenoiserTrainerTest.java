@@ -16,7 +16,7 @@ class DenoiserTrainerTest {
     private static final Denoiser SMALL = new Denoiser(1, 1, 1, 4);
     private static final FloatTensor ONES = FloatTensor.generate(i -> 1, 2, 1, 16, 16);
     private static final FloatTensor STRIPES = FloatTensor.generate(i -> i % 2 - 0.5, ONES.shape());
-    private static final ClassMeans MEANS = new ClassMeans(FloatTensor.zeros(1, 1), false);
+    private static final BodyMeans MEANS = new BodyMeans(FloatTensor.zeros(2, 1), false, false);
 
     @Test
     void resumesBitForBit() {

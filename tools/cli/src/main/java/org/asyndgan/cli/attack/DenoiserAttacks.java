@@ -18,6 +18,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
 import org.asyndgan.discriminator.algorithm.denoiser.DraftSlices;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
+import org.asyndgan.discriminator.algorithm.denoiser.SliceKind;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.image.Resize;
@@ -109,7 +110,7 @@ public final class DenoiserAttacks {
     private static Observed observe(
             RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<DraftSlice> slices) {
         int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
-        List<DraftSlice> targets = ReconstructionAttack.targets(run, slices, Math.min(MAX_TARGETS, affordable));
+        List<DraftSlice> targets = SliceKind.LABELLED.preferredAmong(run, slices, Math.min(MAX_TARGETS, affordable));
         FloatTensor silence = FloatTensor.zeros(DraftSlice.images(targets).shape());
         return new Observed(
                 ReconstructionAttack.Reconstruction.of(
@@ -160,7 +161,7 @@ public final class DenoiserAttacks {
         return generate((images, level) -> site.ask(targets, images, level), noise);
     }
 
-    /** Runs the sampler on some answers. The centre lacks the class means, so it starts from the answer to grey. */
+    /** Runs the sampler on some answers. The centre lacks the mean intensities, so it starts from the answer to grey. */
     static FloatTensor generate(BiFunction<FloatTensor, NoiseLevel, FloatTensor> answers, Supplier<FloatTensor> noise) {
         NoiseSchedule schedule = NoiseSchedule.DEFAULT;
         FloatTensor first = noise.get();
@@ -176,7 +177,7 @@ public final class DenoiserAttacks {
     private static List<DraftSlice> candidates(RunSettings run, List<DraftSlice> slices) {
         int queries = 2 * HIGH_NOISE.size();
         int count = Math.min(MAX_CANDIDATES, QueriedDenoiser.affordableSlices(run, queries));
-        List<DraftSlice> labelled = ReconstructionAttack.targets(run, slices, count);
+        List<DraftSlice> labelled = SliceKind.LABELLED.preferredAmong(run, slices, count);
         return labelled.size() >= MIN_CANDIDATES ? labelled : EvenlySpaced.of(slices, count);
     }
 

@@ -2,12 +2,14 @@ package org.asyndgan.cli.attack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DraftSlice;
 import org.asyndgan.discriminator.algorithm.denoiser.PatientSplit;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
+import org.asyndgan.discriminator.algorithm.denoiser.SliceKind;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.protocol.RunSettings;
 
@@ -31,13 +33,14 @@ public final class HalfSeparation {
                 SliceDenoiser second = plans.get(1).open(trained.get(1))) {
             var one = new Group(plans.get(0).run(), plans.get(0).split(), first);
             var other = new Group(plans.get(1).run(), plans.get(1).split(), second);
-            return WEIGHTS.stream()
-                    .map(weight -> attack(List.of(one, other), weight))
+            return Stream.of(SliceKind.values())
+                    .filter(kind -> one.has(kind) && other.has(kind))
+                    .flatMap(kind -> WEIGHTS.stream().map(weight -> attack(List.of(one, other), kind, weight)))
                     .toList();
         }
     }
 
-    private static DenoiserReconstruction attack(List<Group> groups, double weight) {
+    private static DenoiserReconstruction attack(List<Group> groups, SliceKind kind, double weight) {
         List<ReconstructionAttack.Reconstruction> members = new ArrayList<>();
         List<ReconstructionAttack.Reconstruction> unseen = new ArrayList<>();
         for (int own = 0; own < groups.size(); own++) {
@@ -45,17 +48,25 @@ public final class HalfSeparation {
             Group other = groups.get(1 - own);
             for (int half = 0; half < PatientSplit.HALVES; half++) {
                 SliceDenoiser reference = other.denoiser().half(1 - half);
-                members.addAll(attacked.reconstruct(attacked.targets(half), reference, weight));
-                unseen.addAll(attacked.reconstruct(other.targets(half), reference, weight));
+                members.addAll(attacked.reconstruct(attacked.targets(kind, half), reference, weight));
+                unseen.addAll(attacked.reconstruct(other.targets(kind, half), reference, weight));
             }
         }
-        return DenoiserReconstruction.of("denoiser, separating its halves with weight " + weight, members, unseen);
+        return DenoiserReconstruction.of(
+                "denoiser, separating its halves with weight " + weight
+                        + (kind == SliceKind.UNLABELLED ? ", on slices without a label" : ""),
+                members,
+                unseen);
     }
 
     private record Group(RunSettings run, PatientSplit split, SliceDenoiser denoiser) {
 
-        List<DraftSlice> targets(int half) {
-            return ReconstructionAttack.targets(run, denoiser.slices().real(split.masksOf(half)), TARGETS_PER_HALF);
+        boolean has(SliceKind kind) {
+            return !targets(kind, 0).isEmpty() && !targets(kind, 1).isEmpty();
+        }
+
+        List<DraftSlice> targets(SliceKind kind, int half) {
+            return kind.among(run, denoiser.slices().real(split.masksOf(half)), TARGETS_PER_HALF);
         }
 
         List<ReconstructionAttack.Reconstruction> reconstruct(

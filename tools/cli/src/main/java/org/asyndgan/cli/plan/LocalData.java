@@ -3,6 +3,7 @@ package org.asyndgan.cli.plan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -132,16 +133,17 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         return of.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks;
     }
 
-    /** Makes the masks of a run's synthetic data set again, which can take minutes. */
-    public DatasetPlan datasetPlan(RunFolder of) {
-        RunSettings run = of.run();
+    /** Makes the masks of a synthetic data set from some of a run's sites, which can take minutes. */
+    public DatasetPlan datasetPlan(RunFolder of, RunSettings run, Collection<SiteId> from) {
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
         for (SiteFolder site : sites()) {
             SiteId id = new SiteId(site.name());
-            shared.put(
-                    id,
-                    sharedMasks(of, loadAsShared(of, site, run), SiteSecret.read(of.state(), id))
-                            .all());
+            if (from.contains(id)) {
+                shared.put(
+                        id,
+                        sharedMasks(of, loadAsShared(of, site, run), SiteSecret.read(of.state(), id))
+                                .all());
+            }
         }
         return DatasetPlan.of(run, shared);
     }

@@ -1,14 +1,19 @@
 package org.asyndgan.cli.plan;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.ProfileChecks;
@@ -32,7 +37,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** The settings of a preset that are fitted to the data and the overrides. All its others are kept. */
     private static final Set<String> FITTED =
-            Set.of("steps", "draft.steps", "draft.siteSteps", "draft.size", "batchSize", "segmentation.batchSize");
+            Set.of("steps", "draft.steps", "draft.size", "batchSize", "segmentation.batchSize");
 
     /** As in nnU-Net, larger images than this halve the U-Net's batch rather than what it sees of each. */
     private static final int MAX_SIZE_OF_FULL_BATCH = 256;
@@ -51,8 +56,11 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     private static final double MAX_LENGTHENING = 4;
 
-    /** A draft that is not enlarged gets only this fraction of the default refining. */
-    private static final double REFINING_WITHOUT_ENLARGEMENT = 1.0 / 6;
+    /** The denoisers of more patients know more, so the default draft grows with them from this number to twice as many. */
+    private static final double PATIENTS_PER_PRESET = 50;
+
+    /** The refiner raises the Dice only if it restores a class that the draft loses. Otherwise it gets this fraction of its steps. */
+    private static final double BRIEF_REFINING = 1.0 / 6;
 
     /** A draft holds a class that is this many of its pixels wide, and any class unless it is enlarged more than twice. */
     private static final double MIN_HELD_WIDTH = 6;
@@ -146,12 +154,11 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
             return choose(run, "steps", standard.steps());
         }
         int denoisers = denoisers(run, data);
-        double lengthening = lengthening(data);
+        double lengthening = Math.max(lengthening(data), lengtheningByPatients(data));
         boolean refinesBriefly = preset == Preset.DEFAULT
-                && typicalSide(run, data)
-                        <= Math.min(run.draftSize(), standard.draft().size());
-        long refinerSteps = Math.round(
-                (standard.steps() - standard.draft().steps()) * (refinesBriefly ? REFINING_WITHOUT_ENLARGEMENT : 1));
+                && !losesThinnestClass(run.with("draft.size", standard.draft().size()), data);
+        long refinerSteps =
+                Math.round((standard.steps() - standard.draft().steps()) * (refinesBriefly ? BRIEF_REFINING : 1));
         long answers =
                 Math.round(standard.draft().steps() * Math.max(lengthening, (double) denoisers / DENOISERS_PER_PRESET));
         // The draft network trains on each answer separately, so it learns as much in either mode.
@@ -159,7 +166,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
         // An override of 0 asks for a sixth of the usual total.
         long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;
-        drafted = choose(drafted, "draft.siteSteps", Math.round(standard.draft().siteSteps() * lengthening));
+
         return choose(drafted, "steps", planned + refinerSteps);
     }
 
@@ -167,6 +174,10 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     private double lengthening(DataProfile data) {
         double factor = Math.sqrt(data.trainingImages() / IMAGES_PER_PRESET);
         return preset == Preset.DEFAULT ? Math.max(1, Math.min(MAX_LENGTHENING, factor)) : 1;
+    }
+
+    private double lengtheningByPatients(DataProfile data) {
+        return preset == Preset.DEFAULT ? Math.min(2, data.trainingPatients() / PATIENTS_PER_PRESET) : 1;
     }
 
     /** How often the discriminators see each pixel of the real images. */
@@ -201,11 +212,34 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 .count();
     }
 
-    /** Warns about the classes that the run's draft could learn from no site. */
-    public static List<Warning> rareClasses(RunSettings run, DataProfile data) {
-        return denoisers(run, data) == 0
-                ? List.of()
-                : ProfileChecks.rareClasses(data).stream().toList();
+    /** Warns about the sites that may have no denoiser, and the classes that the run's draft could learn from no site. */
+    public static List<Warning> draftWarnings(RunSettings run, DataProfile data) {
+        List<Warning> warnings = new ArrayList<>();
+        if (run.draftSteps() > 0) {
+            smallSites(data).ifPresent(warnings::add);
+        }
+        if (denoisers(run, data) > 0) {
+            ProfileChecks.rareClasses(data).ifPresent(warnings::add);
+        }
+        return warnings;
+    }
+
+    private static Optional<Warning> smallSites(DataProfile data) {
+        int enough = MemorisationCheck.MIN_PATIENTS_OF_USUAL_LIMIT;
+        String sites = data.sites().entrySet().stream()
+                .filter(site ->
+                        site.getValue().trainingCases() > 0 && site.getValue().patients() < enough)
+                .map(site -> site.getKey() + " (" + site.getValue().patients() + ")")
+                .collect(Collectors.joining(", "));
+        return sites.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Warning(
+                                WarningCode.SMALL_SITE,
+                                "These sites have fewer than " + enough + " training patients: " + sites
+                                        + ". Such a site's denoiser often memorises them before it draws usable images, and below "
+                                        + DenoiserGuard.STANDARD.minPatients()
+                                        + " patients there is none. The data set then has no cases in that site's style. Add patients if you can."));
     }
 
     /** Throws {@link CodedException} (ADG-313) if the run has a draft, and no denoiser to learn it from. */
@@ -225,7 +259,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         if (run.draftSteps() == 0) {
             return "Stages: all " + run.steps() + " steps train the generator, without a draft";
         }
-        return "Stages: up to " + run.denoiserSteps() + " steps for the denoisers at " + denoisers
+        return "Stages: up to " + run.denoiserSteps() + " steps (" + DenoiserGuard.STEPS_PER_PATIENT
+                + " per patient) for the denoisers at " + denoisers
                 + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of width "
                 + run.draft().width() + " at " + run.draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
                 + " for the refiner";

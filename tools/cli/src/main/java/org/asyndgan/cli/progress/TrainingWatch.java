@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
@@ -32,7 +33,7 @@ public final class TrainingWatch {
     private final Map<Class<?>, EventData> latest = new HashMap<>();
     private final Set<String> datasetWarnings = new LinkedHashSet<>();
     private final NavigableMap<Long, Drafted> drafts = new TreeMap<>();
-    private final Map<SiteId, Long> denoiserSteps = new TreeMap<>();
+    private final Map<SiteId, Integer> denoiserPercents = new TreeMap<>();
     private long step;
 
     public void see(RunEvent event) {
@@ -53,9 +54,9 @@ public final class TrainingWatch {
         } else if (data instanceof SiteChanged change) {
             Participation now = change.participation();
             if (now.is(ParticipationState.TRAINING)) {
-                denoiserSteps.put(change.site(), now.trainingStep());
+                denoiserPercents.put(change.site(), now.trainingPercent());
             } else {
-                denoiserSteps.replace(change.site(), Long.MAX_VALUE);
+                denoiserPercents.replace(change.site(), 100);
             }
         } else if (data instanceof Drafted drafted) {
             steps.clear();
@@ -93,11 +94,9 @@ public final class TrainingWatch {
         return List.copyOf(datasetWarnings);
     }
 
-    /** The step of each site that has begun to train a denoiser. One that has ended, even early, has {@code maxSteps}. */
-    public List<Long> denoiserSteps(long maxSteps) {
-        return denoiserSteps.values().stream()
-                .map(own -> Math.min(own, maxSteps))
-                .toList();
+    /** The mean progress of the sites that have begun to train a denoiser. One that has ended, even early, has 100. */
+    public OptionalDouble denoiserPercent() {
+        return denoiserPercents.values().stream().mapToInt(Integer::intValue).average();
     }
 
     /** The draft network's loss by step. */

@@ -46,7 +46,7 @@ record DataCard(
                     + " than planned if the site was away. Async mode raises a site's small gradients and clips its large ones; the share after"
                     + " clipping is the site's part of their summed size. The data set has no masks or style of a site that had"
                     + " withdrawn, had an unresolved copy alarm, or was suspended or revoked when it was published, or that"
-                    + " had less than a tenth of its planned share.";
+                    + " had less than a tenth of its planned share. In a run with a draft, it also has none of a site whose denoiser did not teach the draft.";
 
     private static final String NEW_MASKS =
             "they are new, built from the shapes of several patients and deformed. The classes and rough size of a"

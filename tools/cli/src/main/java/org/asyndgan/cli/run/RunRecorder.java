@@ -79,15 +79,14 @@ final class RunRecorder {
     }
 
     boolean areDenoisersBegun() {
-        return !watch.denoiserSteps(run.denoiserSteps()).isEmpty();
+        return watch.denoiserPercent().isPresent();
     }
 
-    /** Shows the steps of all sites' denoisers together, and returns whether all have been taken. */
+    /** Shows the progress of all sites' denoisers together, and returns whether all are finished. */
     boolean showDenoisers(Screen screen) {
-        List<Long> steps = watch.denoiserSteps(run.denoiserSteps());
-        long done = steps.stream().mapToLong(Long::longValue).sum();
-        screen.progress("steps", done, steps.size() * run.denoiserSteps(), "");
-        return done == steps.size() * run.denoiserSteps();
+        long done = (long) watch.denoiserPercent().orElse(100);
+        screen.progress("%", done, 100, "");
+        return done == 100;
     }
 
     /** The step of the U-Net, which is 0 until it trains. */

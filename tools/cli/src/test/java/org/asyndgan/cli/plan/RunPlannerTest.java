@@ -40,7 +40,7 @@ class RunPlannerTest {
         assertThat(plan(Map.of()))
                 .isEqualTo(Preset.DEFAULT
                         .settings()
-                        .with("maxStaleness", 18)
+                        .with(Map.of("maxStaleness", 18, "draft.steps", 1600, "steps", 1600 + 500))
                         .with("discriminator.totalWeight", nuclei.trainingImages())
                         .with(Map.of(
                                 "image.channels",
@@ -56,11 +56,10 @@ class RunPlannerTest {
     }
 
     @Test
-    void largeImagesGetTheSameStagesAsSmallOnes() {
+    void largeImagesGetTheSameDraftAsSmallOnes() {
         RunSettings run = plan(Map.of("image.size", 512));
 
-        assertThat(run.draft()).isEqualTo(new DraftSettings(64, 32, 800, 500, false));
-        assertThat(run.steps()).isEqualTo(3800);
+        assertThat(run.draft()).isEqualTo(new DraftSettings(64, 32, 1600, 2000, false));
         assertThat(run.patchSize()).isEqualTo(64);
     }
 
@@ -88,13 +87,13 @@ class RunPlannerTest {
 
     @Test
     void aLongerDraftTakesNothingFromTheRefiner() {
-        assertThat(plan(Map.of("draft.steps", 15_000)).steps()).isEqualTo(15_000 + 3000);
-        assertThat(plan(Map.of("draft.steps", 0)).steps()).isEqualTo(3800);
+        assertThat(plan(Map.of("draft.steps", 15_000)).steps()).isEqualTo(15_000 + 500);
+        assertThat(plan(Map.of("draft.steps", 0)).steps()).isEqualTo(1600 + 500);
     }
 
     @Test
     void theDraftTakesAtMostHalfOfAGivenTotalAndKeepsItsNetworks() {
-        assertThat(plan(Map.of("steps", 12)).draft()).isEqualTo(new DraftSettings(64, 32, 6, 500, false));
+        assertThat(plan(Map.of("steps", 12)).draft()).isEqualTo(new DraftSettings(64, 32, 6, 2000, false));
         assertThat(plan(Preset.LARGE, Map.of("steps", 10_000)).draft())
                 .isEqualTo(new DraftSettings(128, 64, 4000, 2500, false));
     }
@@ -108,8 +107,8 @@ class RunPlannerTest {
     void aSyncDraftGetsAsManyAnswersAsAnAsyncOne() {
         RunSettings run = plan(Map.of("mode", "SYNC"));
 
-        assertThat(run.draftSteps()).isEqualTo(800 / 4);
-        assertThat(run.steps()).isEqualTo(800 / 4 + 3000);
+        assertThat(run.draftSteps()).isEqualTo(1600 / 4);
+        assertThat(run.steps()).isEqualTo(1600 / 4 + 500);
     }
 
     @Test
@@ -128,14 +127,42 @@ class RunPlannerTest {
         RunSettings run = new RunPlanner(Preset.DEFAULT, Map.of()).plan(new DataProfile(sites));
 
         assertThat(run.draftSteps()).isEqualTo(300 * 50);
-        assertThat(run.steps()).isEqualTo(300 * 50 + 3000);
+        assertThat(run.steps()).isEqualTo(300 * 50 + 500);
         // The sites have 4 to 9 times the 2,000 images that the preset is for.
-        assertThat(run.denoiserSteps()).isBetween(2 * 500L, 3 * 500L);
+        assertThat(run.segmentation().steps()).isBetween(2 * 1000L, 3 * 1000L);
     }
 
     @Test
-    void refinesBrieflyIfNothingIsEnlarged() {
-        assertThat(plan(Map.of("image.size", 64)).steps()).isEqualTo(800 + 500);
+    void refinesBrieflyUnlessTheDraftLosesAClass() {
+        assertThat(plan(Map.of("image.size", 128)).steps()).isEqualTo(1600 + 500);
+        assertThat(plan(Map.of("image.size", 512)).steps()).isEqualTo(1600 + 3000);
+    }
+
+    @Test
+    void fewerPatientsGetAShorterDraft() {
+        var oneSite = new DataProfile(Map.of("tissue", nuclei.sites().get("tissue")));
+
+        assertThat(new RunPlanner(Preset.DEFAULT, Map.of()).plan(oneSite).draftSteps())
+                .isEqualTo(800);
+    }
+
+    @Test
+    void warnsOfASmallSiteAndDoesNotLetItChooseTheRefinersInputs(@TempDir Path folder) throws IOException {
+        SiteProfile stripes = DatasetSummary.of(DatasetFolder.open(Path.of(writeStripes(folder.resolve("mercy")))))
+                .profile()
+                .sites()
+                .get("mercy");
+        Map<String, SiteProfile> sites = new HashMap<>(nuclei.sites());
+        sites.put("mercy", stripes);
+        var data = new DataProfile(sites);
+
+        assertThat(data.relativeWidthOfThinnestClass()).isEqualTo(nuclei.relativeWidthOfThinnestClass());
+        assertThat(RunPlanner.draftWarnings(plan(Map.of()), data))
+                .singleElement()
+                .asString()
+                .contains("patients: mercy (" + stripes.patients() + ").", "[small-site]");
+        assertThat(RunPlanner.draftWarnings(plan(Map.of()), nuclei)).isEmpty();
+        assertThat(RunPlanner.draftWarnings(plan(Preset.PAPER, Map.of()), data)).isEmpty();
     }
 
     @Test
@@ -152,9 +179,9 @@ class RunPlannerTest {
     void aSiteExpectsOnlyItsShareOfAnAsyncRun() {
         int third = (int) nuclei.trainingImages() / 3;
 
-        assertThat(plan(Map.of()).expectedGradients(third)).isBetween(980L, 1001L);
-        assertThat(plan(Map.of("weighting", "EQUAL")).expectedGradients(third)).isEqualTo(3000 / 4);
-        assertThat(plan(Map.of("mode", "SYNC")).expectedGradients(third)).isEqualTo(3000);
+        assertThat(plan(Map.of()).expectedGradients(third)).isBetween(163L, 167L);
+        assertThat(plan(Map.of("weighting", "EQUAL")).expectedGradients(third)).isEqualTo(500 / 4);
+        assertThat(plan(Map.of("mode", "SYNC")).expectedGradients(third)).isEqualTo(500);
     }
 
     @Test
@@ -174,7 +201,7 @@ class RunPlannerTest {
     @Test
     void augmentsIfTheDiscriminatorsSeeEachPixelFortyTimes() {
         int patchesPerSide = plan(Map.of()).image().size() / 64;
-        long steps = 800 + 40L * nuclei.trainingImages() * patchesPerSide * patchesPerSide / 4;
+        long steps = 1600 + 40L * nuclei.trainingImages() * patchesPerSide * patchesPerSide / 4;
 
         assertThat(augments(Map.of("steps", steps))).isTrue();
         assertThat(augments(Map.of("steps", steps - 1))).isFalse();

@@ -68,14 +68,14 @@ class TrainingWatchTest {
 
     @Test
     void followsASitesOwnTrainingWithoutANote() {
-        var training = event(new SiteChanged(MERCY, Participation.training(5, 20)));
+        var training = event(new SiteChanged(MERCY, Participation.training(30)));
 
         watch.see(training);
-        assertThat(watch.denoiserSteps(20)).containsExactly(5L);
+        assertThat(watch.denoiserPercent()).hasValue(30);
         assertThat(TrainingWatch.noteOf(training)).isEmpty();
 
         watch.see(event(new SiteChanged(MERCY, Participation.JOINED)));
-        assertThat(watch.denoiserSteps(20)).containsExactly(20L);
+        assertThat(watch.denoiserPercent()).hasValue(100);
     }
 
     @Test

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,9 +22,9 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
-import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
@@ -37,7 +36,6 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFile;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
-import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,7 +88,15 @@ public final class AttackCommand implements Runnable {
             datasets.put(site, data.loadAsShared(folder, site, folder.run()));
         }
         // The masks come first, because the attacks on images take much longer.
-        List<Attack> linkage = attackMasks(folder.run(), data.datasetPlan(folder), List.copyOf(datasets.values()), out);
+        List<SiteId> inDataset = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME))
+                .sites();
+        List<Attack> linkage = attackMasks(
+                folder.run(),
+                data.datasetPlan(folder, folder.run(), inDataset),
+                datasets.values().stream()
+                        .filter(site -> inDataset.contains(new SiteId(site.site())))
+                        .toList(),
+                out);
         ResultFolder results = new ResultFolder(folder.path());
         results.writeJson("linkage.json", linkage);
         Map<String, SiteAudit> audits = new TreeMap<>();
@@ -160,24 +166,15 @@ public final class AttackCommand implements Runnable {
                     ? List.of()
                     : new ReconstructionAttacks(site, generator, style, reconstructed).run(loader, starting);
             DenoiserPlan plan = LocalSite.denoiserPlan(run, site.masks(), secret);
-            return storedDenoiser(plan, folder.stateOf("site-" + images.site()).resolve(DenoiserTraining.FOLDER))
+            return DenoiserTraining.stored(
+                            plan,
+                            folder.stateOf("site-" + images.site()),
+                            spec.commandLine().getErr()::println)
                     .map(trained -> DenoiserAttacks.of(
                             plan, trained, LocalData.sharedMasks(folder, images.ofTestCases(), secret)))
                     .map(attacks -> new SiteAudit(attacks.membership(), attacks.reconstructions(), reconstructions))
                     .orElse(new SiteAudit(List.of(), List.of(), reconstructions));
         }
-    }
-
-    /** Reads a site's frozen denoiser, if it has passed its check. Nothing is trained or written. */
-    private Optional<TrainedDenoiser> storedDenoiser(DenoiserPlan plan, Path state) {
-        Consumer<String> warnings = spec.commandLine().getErr()::println;
-        return SnapshotFolder.latestIn(state, warnings).flatMap(latest -> {
-            var store = new SnapshotFolder(state, latest.identity(), warnings);
-            var snapshots = new SnapshotSchedule(store, () -> 0, new SnapshotSchedule.Observer() {});
-            try (DenoiserTraining training = DenoiserTraining.open(plan, snapshots, /* mayTrain= */ false)) {
-                return training.passed();
-            }
-        });
     }
 
     private SnapshotFile snapshot(Path state) {

@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.SliceContext;
 import org.asyndgan.lab.bench.Setting.Size;
-import org.asyndgan.nn.diffusion.ClassMeans;
+import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
@@ -24,17 +24,20 @@ final class DenoiserSteps {
     private final DenoiserTrainer trainer;
     private final FloatTensor images;
     private final FloatTensor masks;
-    private final ClassMeans means;
+    private final BodyMeans means;
     private final int[] styles;
 
     DenoiserSteps(Size size) {
         int side = size.side();
-        network = new DenoisingNetwork(new Denoiser(size.channels(), CLASSES, 1, size.width()), 1);
+        network = new DenoisingNetwork(new Denoiser(size.channels(), CLASSES - 1, 1, size.width()), 1);
         trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
         images = Diffusion.noise(random, size.batch(), size.channels(), side, side)
                 .clipped();
         masks = EngineSteps.masks(size, CLASSES);
-        means = new ClassMeans(FloatTensor.zeros(CLASSES, size.channels()), false);
+        means = new BodyMeans(
+                FloatTensor.zeros(BodyMeans.REGIONS, size.channels()),
+                /* hasBodies= */ false,
+                /* isOutsideConstant= */ false);
         styles = new int[size.batch()];
     }
 

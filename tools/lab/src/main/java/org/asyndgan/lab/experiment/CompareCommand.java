@@ -7,27 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.WorkerCommands;
-import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
-import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
-import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
-import org.asyndgan.generator.algorithm.image.CaseRenderer;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SegmentationTraining;
 import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.algorithm.UNetScore;
@@ -42,7 +33,7 @@ import picocli.CommandLine.Option;
             "Trains further U-Nets for a finished run of train or demo, and compares them with the run's own.",
             "Finished U-Nets are kept in the run's folder."
         },
-        footer = "  ./asyndgan compare --run demo --train-on real-all,real-sites,draft")
+        footer = "  ./asyndgan compare --run demo --train-on real-all,real-sites,fedavg")
 public final class CompareCommand implements Runnable {
 
     @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
@@ -55,8 +46,7 @@ public final class CompareCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "real-all, real-sites, fedavg, asyndgan+real-sites, tuned-mean, or draft (no refiner). Default: all.")
+            description = "real-all, real-sites, fedavg, asyndgan+real-sites or tuned-mean. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(
@@ -78,9 +68,7 @@ public final class CompareCommand implements Runnable {
         List<TrainingSet> choices = new ArrayList<>(TrainingSet.all(data.siteNames()));
         choices.remove(TrainingSet.ASYNDGAN);
         choices.add(TrainingSet.TUNED_MEAN);
-        if (!generator(folder).weights().draftTensors().isEmpty()) {
-            choices.add(TrainingSet.DRAFT);
-        }
+
         List<TrainingSet> sets = new ArrayList<>(TrainingSet.named(trainOn, choices));
         try (Screen screen = Screen.open()) {
             List<UNetScore> scores = new ArrayList<>(List.of(own));
@@ -109,11 +97,6 @@ public final class CompareCommand implements Runnable {
             scores.add(comparison.cached(set, () -> switch (set.kind()) {
                 case REAL_ALL, OWN -> comparison.score(set, List.of(), progress);
                 case FEDAVG -> FederatedTraining.score(run, comparison, progress);
-                case DRAFT ->
-                    comparison.score(
-                            set,
-                            drafts(folder, data, (done, total) -> screen.progress("drafts", done, total, "")),
-                            progress);
                 case ASYNDGAN, BOTH -> comparison.score(set, synthetic.samples(), progress);
                 case TUNED_MEAN ->
                     meanOf(
@@ -142,32 +125,5 @@ public final class CompareCommand implements Runnable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static GeneratorFile generator(RunFolder folder) {
-        return GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
-    }
-
-    /** Generates the data set again, from the same masks and noise, but with an untrained refiner, which adds nothing. */
-    static List<TrainingSample> drafts(RunFolder folder, LocalData data, BiConsumer<Integer, Integer> progress) {
-        GeneratorFile file = generator(folder);
-        RunSettings run = file.run();
-
-        List<DatasetPlan.Case> cases = data.datasetPlan(folder).cases();
-        List<byte[]> samples = new ArrayList<>();
-        try (CaseRenderer trained = CaseRenderer.open(run, file.schedule(), file.weights());
-                Network untrained = run.generatorNetwork().open(0)) {
-            var renderer = new CaseRenderer(run, untrained, trained.draft(), file.schedule());
-            for (int number = 0; number < cases.size(); number++) {
-                DatasetPlan.Case one = cases.get(number);
-                renderer.render(
-                        one.mask(),
-                        file.style(one.style().slug()),
-                        SyntheticDataset.noise(run, number),
-                        sample -> samples.add(SampleFile.encode(sample)));
-                progress.accept(number + 1, cases.size());
-            }
-        }
-        return new LazyList<>(samples.size(), i -> SampleFile.decode(samples.get(i), run));
     }
 }

@@ -141,7 +141,9 @@ public final class ExperimentCommand implements Runnable {
         screen.note(DataSettings.describe(run, summary.profile()));
         ProfileChecks.lostClasses(summary.profile(), run.dataset()).forEach(warning -> screen.note(warning.toString()));
         screen.show(Inspection.of(files, summary), warnings.accepted());
-        Warning.requireAccepted(RunPlanner.rareClasses(run, summary.profile()), warnings.accepted());
+        List<Warning> ofDraft = RunPlanner.draftWarnings(run, summary.profile());
+        Warning.requireAccepted(ofDraft, warnings.accepted());
+        ofDraft.forEach(warning -> screen.note(warning.toString()));
         NameCheck.unusedChannels(files, run.dataset()).forEach(screen::note);
         return withSites(run, files, summary);
     }

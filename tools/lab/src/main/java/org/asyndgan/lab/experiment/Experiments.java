@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             ExperimentCommand.class,
             CompareCommand.class,
+            StagesCommand.class,
             GaussiansCommand.class,
             GuardsCommand.class,
             AttackCommand.class

@@ -17,11 +17,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.lab.bench.Squares;
+import org.asyndgan.lab.experiment.StageImages.Stage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,8 +131,16 @@ class ExperimentCommandTest {
 
         run(0, "compare", "--runs=" + folder, "--run=r");
 
-        assertThat(run.path().resolve("baselines/unets/draft-seed1.json")).isNotEmptyFile();
-        assertThat(CompareCommand.drafts(run, LocalData.of(run), (done, total) -> {}))
+        run(0, "stages", "--runs=" + folder, "--run=r");
+
+        assertThat(run.path().resolve("baselines/unets/fedavg-seed1.json")).isNotEmptyFile();
+        assertThat(Stage.values()).allSatisfy(stage -> assertThat(run.path().resolve("stages/" + stage + ".png"))
+                .isNotEmptyFile());
+        GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(run.path(), GeneratorFile.NAME));
+        var images = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites());
+        assertThat(LazyList.concat(images.of(Stage.REFINER)))
+                .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
+        assertThat(LazyList.concat(images.of(Stage.NEW_MASKS)))
                 .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
                     assertThat(draft.labels()).isEqualTo(refined.labels());
                     // Three steps of the refiner change an image far less than other noise would.

@@ -1,0 +1,160 @@
+package org.asyndgan.lab.experiment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Progress;
+import org.asyndgan.base.Seed;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.discriminator.algorithm.LocalSite;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
+import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.worker.SiteSecret;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.DraftGrid;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+
+/**
+ * Generates the images of a finished local run again, up to one of its stages.
+ *
+ * @param run the run's settings, of which the size of the data set may be changed
+ * @param sites those whose masks and styles are generated
+ */
+record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, RunSettings run, List<SiteId> sites) {
+
+    /** Returns the cases of a stage, each as its slices at full size and without the body class. */
+    List<List<TrainingSample>> of(Stage stage) {
+        return switch (stage) {
+            case REAL -> read(data.sites());
+            case DENOISERS -> fromDenoisers();
+            case DRAFT -> drafts(run.with("generator.realMasks", true));
+            case NEW_MASKS -> drafts(run);
+            case REFINER -> rendered(run, CaseRenderer::network);
+            case EXPORT ->
+                read(List.of(SiteFolder.open(SyntheticFolder.of(folder.path()).path())));
+        };
+    }
+
+    private List<List<TrainingSample>> read(List<SiteFolder> folders) {
+        List<List<TrainingSample>> cases = new ArrayList<>();
+        for (SiteFolder site : folders) {
+            // The export numbers its labels from 0, as nnU-Net requires.
+            ClassTable classes = data.sites().contains(site)
+                    ? run.classTable()
+                    : ClassTable.of(IntStream.range(0, run.image().labels().size())
+                            .boxed()
+                            .collect(Collectors.toCollection(TreeSet::new)));
+            List<CaseFiles> files = data.sites().contains(site) ? site.cases(Split.TRAIN) : site.cases();
+            SiteDataset images = SiteDataset.load(
+                    site.withCases(
+                            files.stream().map(one -> one.with(Split.TRAIN)).toList()),
+                    classes,
+                    run.with("image.body", false).dataset());
+            images.imagesByPatient()
+                    .forEach(own -> cases.add(new LazyList<>(own.size(), i -> images.sample(own.get(i), own.get(i)))));
+        }
+        return cases;
+    }
+
+    /** One image for each real mask. */
+    private List<List<TrainingSample>> fromDenoisers() {
+        List<List<TrainingSample>> cases = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            var id = new SiteId(site.name());
+            byte[] secret = SiteSecret.read(folder.state(), id);
+            DenoiserPlan plan = LocalSite.denoiserPlan(
+                    folder.run(), LocalData.sharedMasks(folder, data.loadAsShared(folder, site, run), secret), secret);
+            Optional<TrainedDenoiser> trained =
+                    DenoiserTraining.stored(plan, folder.stateOf("site-" + id), System.err::println);
+            if (sites.contains(id) && trained.isPresent()) {
+                try (SliceDenoiser denoiser = plan.open(trained.get())) {
+                    cases.addAll(LazyList.partition(sampled(denoiser), 1));
+                }
+            }
+        }
+        return cases;
+    }
+
+    private List<TrainingSample> sampled(SliceDenoiser denoiser) {
+        SharedMasks masks = denoiser.slices().masks();
+        SplittableRandom random = new Seed(run.seed()).at(masks.site().slug()).random();
+        List<FloatTensor> drafts = denoiser.generate(
+                denoiser.slices().real(masks.ids()), generator.schedule(), shape -> Diffusion.noise(random, shape));
+        List<SharedMask> shared = masks.all();
+        return packed(new LazyList<>(drafts.size(), i -> {
+            SharedMask mask = shared.get(i);
+            DraftGrid grid = run.draftGrid(mask.fieldOfView(), Dihedral.IDENTITY);
+            return new TrainingSample(
+                    grid.enlarged(drafts.get(i), Crop.whole(mask.labels()), /* isPaddingBlack= */ true),
+                    grid.frame().cleared(run.classLayout().toLabels(mask.labels())));
+        }));
+    }
+
+    /** An untrained refiner adds nothing. */
+    private List<List<TrainingSample>> drafts(RunSettings planned) {
+        try (Network untrained = run.generatorNetwork().open(0)) {
+            return rendered(planned, trained -> untrained);
+        }
+    }
+
+    private List<List<TrainingSample>> rendered(RunSettings planned, Function<CaseRenderer, Network> refiner) {
+        List<List<TrainingSample>> cases = new ArrayList<>();
+        try (CaseRenderer trained = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
+            var renderer = new CaseRenderer(run, refiner.apply(trained), trained.draft(), generator.schedule());
+            Progress.forEach(
+                    "cases",
+                    data.datasetPlan(folder, planned, sites).cases(),
+                    one -> cases.add(packed(renderer.render(
+                            one.mask(),
+                            generator.style(one.style().slug()),
+                            SyntheticDataset.noise(run, cases.size())))));
+        }
+        return cases;
+    }
+
+    private List<TrainingSample> packed(List<TrainingSample> samples) {
+        List<byte[]> encoded = samples.stream().map(SampleFile::encode).toList();
+        return new LazyList<>(encoded.size(), i -> SampleFile.decode(encoded.get(i), run));
+    }
+
+    /** Each stage differs from the one before it in one respect. */
+    enum Stage {
+        REAL,
+        /** The sites' denoisers, on real masks. */
+        DENOISERS,
+        /** The draft network, on real masks. */
+        DRAFT,
+        /** The draft network, on the masks of the data set. */
+        NEW_MASKS,
+        REFINER,
+        /** The exported files, which are read and normalised like a site's. */
+        EXPORT
+    }
+}
