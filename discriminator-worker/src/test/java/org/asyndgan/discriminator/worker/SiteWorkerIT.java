@@ -204,9 +204,9 @@ class SiteWorkerIT {
                 RUN.with(Map.of("draft.unchecked", true, "draft.width", 8, "draft.steps", 5, "draft.siteSteps", 200)));
         Path snapshots = folder.resolve("state/run/site-mercy/denoiser");
 
-        trainUntil(run, 20).stop();
+        trainUntil(run, 10).stop();
         List<Path> beforeKill = files(snapshots);
-        trainUntil(run, 40).stop();
+        trainUntil(run, 20).stop();
         // A killed worker would not have saved its state.
         for (Path file : files(snapshots)) {
             if (!beforeKill.contains(file)) {
@@ -254,24 +254,23 @@ class SiteWorkerIT {
         Files.write(folder.resolve("data/manifest.csv"), rows);
         RunSettings run = open(
                 RUN.with(Map.of("draft.unchecked", true, "draft.width", 8, "draft.steps", 5, "draft.siteSteps", 200)));
-        trainUntil(run, 20).stop();
+        trainUntil(run, 10).stop();
         Files.write(folder.resolve("data/manifest.csv"), rows.subList(0, PAIRS));
         int before = manifests(run).size();
 
         start(Map.of()).until(() -> manifests(run).size() > before);
 
-        assertThat(manifests(run).get(before).participation().toString()).startsWith("training: step 0 ");
+        assertThat(manifests(run).get(before).participation().toString()).startsWith("training: 0 % ");
     }
 
-    /** Starts a worker, and waits until it reports that its denoiser has reached a step. */
-    private Started trainUntil(RunSettings run, int step) {
+    /** Starts a worker, and waits until it reports that its denoiser has done this much of its training. */
+    private Started trainUntil(RunSettings run, int percent) {
         int before = manifests(run).size();
         Started site = start(Map.of());
         site.until(() -> manifests(run).stream()
                 .skip(before)
                 .map(SiteManifest::participation)
-                .anyMatch(state -> state.is(ParticipationState.TRAINING)
-                        && Integer.parseInt(state.reason().split(" ", -1)[1]) >= step));
+                .anyMatch(state -> state.is(ParticipationState.TRAINING) && state.trainingPercent() >= percent));
         return site;
     }
 

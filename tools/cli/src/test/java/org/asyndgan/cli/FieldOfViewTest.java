@@ -175,7 +175,10 @@ class FieldOfViewTest {
     @Test
     void aUsersVolumeKeepsItsNameVoxelsAndPosition() throws IOException {
         writeVolumes();
-        train(settings(Map.of()), masks -> masks);
+        // Only a trained draft shows where the labels are.
+        train(
+                settings(Map.of("steps", 61, "draft.steps", 60, "draft.siteSteps", 100, "draft.width", 16)),
+                masks -> masks);
         // 20 x 40 x 8 mm, which is longer than the run's 32 mm.
         TestVolume mask =
                 TestVolume.of(List.of(20, 40, 8), List.of(1, 1, 1), (x, y, z) -> x > 11 && y < 14 && y > 3 ? 1 : 0);
@@ -322,7 +325,7 @@ class FieldOfViewTest {
                 SampleFile samples = new SampleFile(folder, run)) {
             var loops = new InProcessRun(
                     CentralGenerator.of(run, network), List.of(first, second), Map.of(), GeneratorObserver.NONE);
-            loops.runTo(2);
+            loops.runTo(run.steps());
             loops.publishSamples().forEach(samples::add);
             loops.generatorFile().writeTo(folder.resolve(GeneratorFile.NAME));
             SyntheticFolder.of(folder).write(samples, run, List.of());

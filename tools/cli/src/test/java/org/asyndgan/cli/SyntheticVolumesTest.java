@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two sites have six volumes each, of 48 x 48 x 8 voxels of 2 x 2 x 3 mm, with a bright lesion in a body. The body is
- * darker at north. A third of the lesions have a core. The draft and the refiner take one step each, so the images are close to each site's class means.
+ * darker at north. A third of the lesions have a core. The draft and the refiner take one step each, so the images are close to each site's mean intensities.
  */
 @Tag("long")
 class SyntheticVolumesTest {
@@ -127,7 +127,7 @@ class SyntheticVolumesTest {
                 .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]))
                 .toList();
         generator = shared.resolve(GeneratorFile.NAME);
-        published = train(sites.get(0), sites.get(1), generator);
+        published = train(run, sites.get(0), sites.get(1), generator);
     }
 
     private static TestVolume.Values labels(int patient) {
@@ -139,16 +139,16 @@ class SyntheticVolumesTest {
         };
     }
 
-    private static List<SyntheticSample> train(SharedMasks mercy, SharedMasks north, Path file) {
+    private static List<SyntheticSample> train(RunSettings run, SharedMasks mercy, SharedMasks north, Path file) {
         try (Network network = CentralGenerator.network(run);
                 LocalSite first = LocalSite.of(run, mercy, new byte[16]);
                 LocalSite second = LocalSite.of(run, north, new byte[16])) {
             CentralGenerator centre = CentralGenerator.of(run, network);
             var loops = new InProcessRun(centre, List.of(first, second), Map.of(), GeneratorObserver.NONE);
-            loops.runTo(1);
+            loops.runTo(run.draftSteps());
             SyntheticBatch batch = centre.generate(centre.openOf(north.site())).get(0);
             assertThat(batch.images().shape()).containsExactly(1, 1, 32, 32);
-            loops.runTo(2);
+            loops.runTo(run.steps());
             List<SyntheticSample> samples = loops.publishSamples();
             loops.generatorFile().writeTo(file);
             return samples;
@@ -216,7 +216,8 @@ class SyntheticVolumesTest {
 
     @Test
     void usesTheStyleButNoShapeOfASiteThatWithholdsTheSliceOrder() throws IOException {
-        SyntheticFolder export = export(train(sites.get(0), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
+        SyntheticFolder export =
+                export(train(run, sites.get(0), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
 
         List<TestVolume> ofMercy = IntStream.range(0, 28)
                 .filter(i -> i / 2 % 2 == 0)
@@ -230,8 +231,8 @@ class SyntheticVolumesTest {
 
     @Test
     void exportsUnrelatedSlicesIfAllSitesWithholdTheOrder() {
-        SyntheticFolder export =
-                export(train(sites.get(0).withoutSliceOrder(), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
+        SyntheticFolder export = export(
+                train(run, sites.get(0).withoutSliceOrder(), sites.get(1).withoutSliceOrder(), folder.resolve("g")));
 
         assertThat(export.samples()).hasSize(96);
         assertThat(export.path().resolve("README.md")).content().contains("train only 2d networks");
@@ -312,7 +313,20 @@ class SyntheticVolumesTest {
         TestVolume.of(List.of(96, 96, 24), List.of(1, 1, 1), (x, y, z) -> LESION * fine.at(x, y, z))
                 .write(folder.resolve("own/a.nrrd"));
 
-        Path out = generate("mine", "--masks=" + folder.resolve("own"), "--style=mercy", "--seed=1");
+        // Only a trained draft shows where the labels are.
+        RunSettings longer =
+                run.with(Map.of("steps", 81, "draft.steps", 80, "draft.siteSteps", 150, "draft.width", 16));
+        Path trained = folder.resolve(GeneratorFile.NAME);
+        train(longer, sites.get(0), sites.get(1), trained);
+        Path out = folder.resolve("mine");
+
+        succeed(
+                "generate",
+                "--generator=" + trained,
+                "--out=" + out,
+                "--masks=" + folder.resolve("own"),
+                "--style=mercy",
+                "--seed=1");
 
         assertThat(labelsIn(out))
                 .containsExactly(

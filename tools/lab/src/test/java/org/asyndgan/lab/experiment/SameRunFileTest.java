@@ -43,7 +43,7 @@ class SameRunFileTest {
         assertThat(List.of(onOneCore, onManyCores, measured)).containsOnly(Files.readString(planned));
         assertThat(RunSettings.fromJson(measured).values())
                 .containsEntry("image.size", 256)
-                .containsEntry("discriminator.augmented", true);
+                .containsEntry("steps", 800L + 500);
     }
 
     private static void succeed(String... arguments) {
