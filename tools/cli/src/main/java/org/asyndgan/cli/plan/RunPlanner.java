@@ -237,7 +237,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                         new Warning(
                                 WarningCode.SMALL_SITE,
                                 "These sites have fewer than " + enough + " training patients: " + sites
-                                        + ". Such a site's denoiser often memorises them before it draws usable images, and below "
+                                        + ". Such a site's denoiser often memorises them before its images are usable, and below "
                                         + DenoiserGuard.STANDARD.minPatients()
                                         + " patients there is none. The data set then has no cases in that site's style. Add patients if you can."));
     }
