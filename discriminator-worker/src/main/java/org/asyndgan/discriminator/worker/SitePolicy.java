@@ -42,7 +42,7 @@ final class SitePolicy {
             "image.size=32..512",
             "image.patch=32..256",
             "image.views=1..32",
-            // These bound the time and memory of the site's own training. The guard is not measured beyond them.
+            // These bound the time and memory of the site's own training. A longer one also memorises more.
             "draft.size=32..128",
             "draft.steps=0..20000",
             "draft.siteSteps=0..2500",

@@ -8,7 +8,7 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param minPatients a site with fewer has no denoiser; at least 2
  * @param restrainsTraining whether samples are augmented, the length follows the patients, and the training may end
- *     at an earlier checkpoint. The final     {@link MemorisationCheck} applies in any case
+ *     at an earlier checkpoint. The final {@link MemorisationCheck} applies in any case
  */
 public record DenoiserGuard(int minPatients, boolean restrainsTraining) {
 
