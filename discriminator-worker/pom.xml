@@ -10,6 +10,7 @@
 
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>unet</artifactId></dependency>
 
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-http-client</artifactId><scope>test</scope></dependency>

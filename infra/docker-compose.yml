@@ -3,7 +3,7 @@
 # The results are the generator file in the volume "results", and a scored segmentation model in the volume "segmenter".
 # All state is in volumes and survives a restart.
 # JAVA_OPTS sets JVM options for every worker, and LOG_FORMAT=text gives readable logs.
-# STEPS, SITE_STEPS, SAMPLES and SEGMENTATION_STEPS shorten the run; UNCHECKED=true accepts the useless images of a very short one.
+# STEPS, SITE_STEPS, SAMPLES, SEGMENTATION_STEPS and ROUNDS shorten the run; UNCHECKED=true accepts the useless images of a very short one.
 # A run's settings are immutable, so choose a new RUN_NAME when you change the steps.
 # Sites automatically approve runs within their policy. With APPROVAL=manual, this prints the command to approve one:
 #   docker compose -f infra/docker-compose.yml exec site-tissue /app/asyndgan runs show demo
@@ -64,6 +64,8 @@ x-site: &site-settings
   ASYNDGAN_SITE_DATA: /data
   # These images are public; the dashboard shows losses on them.
   ASYNDGAN_SITE_SEND_REAL_SCORES: "true"
+  # For the same reason, these sites send weights. With real patients, only a hospital's staff may decide that.
+  ASYNDGAN_SITE_SEND_WEIGHTS: "true"
   ASYNDGAN_SITE_POLICY_APPROVAL: ${APPROVAL:-automatic}
 
 services:
@@ -131,6 +133,7 @@ services:
       - --sites=cytology,fluorescence-a,fluorescence-b,tissue
       - --steps=${STEPS:-800}
       - --segmentation-steps=${SEGMENTATION_STEPS:-500}
+      - --segmentation-rounds=${ROUNDS:-5}
       - --image-channels=R,G,B
       # A small draft and data set, as in the demo.
       - --draft-width=16

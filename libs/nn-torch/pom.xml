@@ -27,7 +27,7 @@
 
     <dependency><groupId>org.asyndgan</groupId><artifactId>generator-worker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>discriminator-worker</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>segmentation-trainer</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>unet</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <profiles>

@@ -94,7 +94,7 @@ public record LocalSite(
      *
      * <p>A simulated site has no real secret. Its random numbers depend only on the seed, for reproducibility.
      */
-    private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
+    public static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
         String identity = SimulatedSecret.matches(run, site, secret) ? "" : run.toJson();
         return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
     }

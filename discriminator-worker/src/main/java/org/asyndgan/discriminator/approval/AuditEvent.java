@@ -30,7 +30,9 @@ public enum AuditEvent {
     SHARING,
     /** The details count the masks, answers and events sent in a run so far. */
     SENT,
-    /** The run is finished, replaced, or has been absent for a day. This ends its approval. */
+    /** The site is about to reply to the trainer. The text says what leaves, and the details give the round and the totals. */
+    REPLIED,
+    /** The run and its rounds are finished, or it is replaced, or has been absent for a day. This ends its approval. */
     CLOSED,
     /** A person has deleted the cached images and the trained networks from the state folder. */
     PURGED,

@@ -98,7 +98,8 @@ public final class AuditLog {
         return new AuditLog(state, matching.get(0));
     }
 
-    private static List<String> sitesIn(Path state) {
+    /** The names of the sites that have a log in a state folder. */
+    public static List<String> sitesIn(Path state) {
         try (Stream<Path> files = Files.list(state)) {
             return files.map(path -> path.getFileName().toString())
                     .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))

@@ -37,11 +37,12 @@ public final class SiteHistory {
     /** By name, in the order of their latest reviews. */
     private final Map<String, Run> runs = new LinkedHashMap<>();
 
-    // These five are keyed by the run file's hash, so that they outlast a replacement of the file.
+    // These six are keyed by the run file's hash, so that they outlast a replacement of the file.
     private final Set<String> declinedFiles = new HashSet<>();
     private final Map<String, Map<String, String>> approvedTerms = new HashMap<>();
     private final Map<String, String> sharedData = new HashMap<>();
     private final Map<String, Map<String, String>> sent = new HashMap<>();
+    private final Map<String, Map<String, String>> replied = new HashMap<>();
     private final Map<String, String> denoisers = new HashMap<>();
 
     private final Set<String> namesWithDifferentialPrivacy = new HashSet<>();
@@ -70,6 +71,7 @@ public final class SiteHistory {
             }
             case DENOISER -> denoisers.put(entry.sha256(), entry.text());
             case SENT -> sent.put(entry.sha256(), entry.details());
+            case REPLIED -> replied.put(entry.sha256(), entry.details());
             case PAUSED, SHUT_DOWN -> {
                 pause = Optional.of(entry);
                 hasCopyAlarm |=
@@ -255,6 +257,11 @@ public final class SiteHistory {
     /** The details of the latest {@link AuditEvent#SENT} entry of a run file. */
     public synchronized Map<String, String> sent(String sha256) {
         return sent.getOrDefault(sha256, Map.of());
+    }
+
+    /** The details of the latest {@link AuditEvent#REPLIED} entry of a run file. */
+    public synchronized Map<String, String> replied(String sha256) {
+        return replied.getOrDefault(sha256, Map.of());
     }
 
     /** The latest {@link AuditEvent#SEEN} entry of each open run. */

@@ -108,6 +108,10 @@ public final class SiteView {
         shown.images += batch.size();
     }
 
+    public synchronized void rounds(Rounds rounds) {
+        shown.rounds = rounds;
+    }
+
     public synchronized void refused() {
         shown.refused++;
     }
@@ -136,7 +140,8 @@ public final class SiteView {
                 shown.snapshotAt,
                 shown.real.isPresent() ? shown.denoiser : null,
                 shown.real.isPresent() ? shown.gallery.entries() : List.of(),
-                shown.series.names());
+                shown.series.names(),
+                shown.rounds);
     }
 
     synchronized Series.Table series() {
@@ -160,6 +165,7 @@ public final class SiteView {
         final Gallery gallery = new Gallery();
         Optional<RealImages> real = Optional.empty();
         List<Reconstruction> closest = List.of();
+        Rounds rounds = new Rounds(List.of(), 0, 0);
         Facts facts;
         DenoiserStatus denoiser;
         Long snapshotAt;
@@ -200,7 +206,17 @@ public final class SiteView {
             Long snapshotAt,
             DenoiserStatus denoiser,
             List<Judged> gallery,
-            List<String> seriesNames) {}
+            List<String> seriesNames,
+            Rounds rounds) {}
+
+    /**
+     * The state of the rounds of the U-Net.
+     *
+     * @param lines their progress or result
+     * @param scores the number of replies with scores that the site has sent
+     * @param updates the number of those with weights
+     */
+    public record Rounds(List<String> lines, int scores, int updates) {}
 
     /**
      * The state of the denoiser's training.

@@ -71,9 +71,10 @@ final class ApprovedFiles {
         });
     }
 
-    /** Lists the data folder as it is now. */
+    /** Lists the data folder as it is now. Cases that a run has used keep their split. */
     FileList current() {
-        return FileList.of(data, cache);
+        StoredSplit split = StoredSplit.in(log.file().getParent(), log.site());
+        return FileList.of(data, cache, split.heldOut());
     }
 
     /** Returns the cases of a list, or throws ADG-511. */

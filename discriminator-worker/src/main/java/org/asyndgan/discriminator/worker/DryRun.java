@@ -36,6 +36,7 @@ import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker.TrainingProgress;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.Participation;
@@ -52,7 +53,9 @@ import org.asyndgan.runtime.setting.SettingsLine;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.runtime.telemetry.Telemetry;
+import org.asyndgan.schemas.RoundField;
 import org.asyndgan.schemas.SiteStatusField;
+import org.asyndgan.unet.RoundSchedule;
 
 /**
  * Writes everything that a site would publish on joining a run to a folder, so that it can be reviewed first.
@@ -106,7 +109,12 @@ final class DryRun {
         CaseCache cache = SiteImages.cache(state, site + ".dry-run");
         try {
             List<String> lines = new ArrayList<>(SiteImages.names(properties, run));
-            lines.add(write(folder, SiteImages.read(properties, SiteImages.list(properties), cache, run, 0), progress));
+            SiteFolder cases = SiteImages.checked(
+                    properties,
+                    () -> SiteFolder.open(
+                            Path.of(properties.data()),
+                            StoredSplit.in(state, properties.name()).heldOut()));
+            lines.add(write(folder, SiteImages.read(properties, cases, cache, run, 0), progress));
             return String.join("\n", lines);
         } finally {
             cache.discard();
@@ -248,7 +256,7 @@ final class DryRun {
                         + counted(plan.masks().count(), "mask")
                         + " of "
                         + counted(plan.masks().images(), "image")
-                        + (images.arePatientsAssumed()
+                        + (images.cases().arePatientsAssumed()
                                 ? "; manifest.csv does not name a patient for each. The policy ASSUMES "
                                         + counted(images.patientCount(), "patient")
                                 : " of " + counted(images.patientCount(), "patient"))
@@ -277,9 +285,10 @@ final class DryRun {
                                 + " identifying the image.";
                     case OFF -> "It does not compare synthetic images with its real ones (copy-check).";
                 },
+                rounds(properties, images),
                 "There is no formal privacy guarantee for its images or its masks: answers carry information about its images (docs/privacy.md).",
                 "TEXT THAT IS BURNED INTO THE IMAGES, such as names, must be removed first. The networks can learn it and repeat it, and no check finds it.",
-                "What stays at the site: its images, its networks, file names, patient ids, and which mask belongs to which image.");
+                "What stays at the site: its images, its denoiser, its discriminator, file names, patient ids, and which mask belongs to which image.");
     }
 
     private static String denoiser(DenoiserPlan plan) {
@@ -293,6 +302,28 @@ final class DryRun {
                         + " draft batches with denoised images. From these the centre can generate images like the"
                         + " site's for any of its masks, and may tell which patients were trained on."
                         + " --withhold-denoiser leaves this stage out.");
+    }
+
+    private static String rounds(SiteProperties properties, SiteImages images) {
+        RunSettings run = images.run();
+        if (!run.hasRounds()) {
+            return "The run has no rounds, so the site would send no Dice scores and no weights, and get no model.";
+        }
+        String scores =
+                "Once the data set is published, it would train a U-Net on its own images, and get the final model. It would send the mean DICE SCORES of its own U-Net and of two from the centre, each over at least "
+                        + PatientMinimum.COUNT + " patients. Its test patients are among them.\n";
+        if (!properties.sendWeights()) {
+            return scores + "It would send no weights. With --send-weights it would also fine-tune the model.";
+        }
+        return scores
+                + "It would send THE WEIGHTS OF A U-NET that it has fine-tuned on its real images (send-weights), and its number of training patients: in "
+                + counted(run.segmentation().rounds(), "round") + " of "
+                + RoundSchedule.of(run).stepsPerRound() + " steps, "
+                + Float.BYTES * run.uNet().parameterCount()
+                + " bytes each time. The centre sees this site's weights by themselves, and all sites get their mean. Whoever has a patient's scan may tell from them that the patient took part"
+                + (PatientMinimum.isMetBy(images.patientCount())
+                        ? "."
+                        : ", and with FEWER THAN FIVE PATIENTS they describe individuals.");
     }
 
     private static String body(SiteProperties properties, SiteImages images) {
@@ -335,7 +366,7 @@ final class DryRun {
     }
 
     private String later() {
-        return Stream.of(topics.gradients(site), topics.events(site), topics.dead(site))
+        return Stream.of(topics.gradients(site), topics.replies(site), topics.events(site), topics.dead(site))
                 .map(topic -> topic.kind().schema())
                 .map(schema -> schema.getName() + ": " + schema.getDoc() + "\n" + describe(schema, "  "))
                 .collect(Collectors.joining("\n"));
@@ -345,6 +376,9 @@ final class DryRun {
         Schema status = SiteStatusField.getClassSchema();
         if (schema.isUnion() && schema.getIndexNamed(status.getFullName()) != null) {
             return describe(status, indent); // Only the centre sends the other kinds of event data.
+        }
+        if (schema.equals(RoundField.getClassSchema())) {
+            return ""; // Only the trainer sends it.
         }
         return switch (schema.getType()) {
             case RECORD ->

@@ -23,9 +23,11 @@ final class PreparedRun {
         this.mode = mode;
     }
 
-    /** Whether neither the run nor the training data has changed. */
+    /** Whether neither the run nor the data has changed. */
     boolean isValidFor(SiteImages current) {
-        return images.run().equals(current.run()) && images.dataset().hasSameImagesAs(current.dataset());
+        return images.run().equals(current.run())
+                && images.dataset().hasSameImagesAs(current.dataset())
+                && images.cases().cases().equals(current.cases().cases());
     }
 
     SiteImages images() {

@@ -27,6 +27,8 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.SettingsException;
+import org.asyndgan.unet.FineTuning;
+import org.asyndgan.unet.SampleAugmentation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
  * @param smallest the training case with the lowest resolution
  */
-record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest, boolean arePatientsAssumed) {
+record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest, SiteFolder cases) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
@@ -85,6 +87,11 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     private static SiteImages load(
             SiteProperties properties, SiteFolder cases, CaseCache cache, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
+        if (run.hasRounds()) {
+            // Fails before the approval, and not weeks later in the rounds.
+            SampleAugmentation.parse(run.segmentation().augmentation());
+            FineTuning.memory(run).require();
+        }
         SiteFolder folder = cases.numberedAs(run.classTable());
         DatasetFolder alone = new DatasetFolder(Path.of(properties.data()), List.of(folder));
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
@@ -106,7 +113,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.accepted());
-        return new SiteImages(run, dataset, progress.heapBytes(), progress.smallest(), folder.arePatientsAssumed());
+        return new SiteImages(run, dataset, progress.heapBytes(), progress.smallest(), folder);
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */

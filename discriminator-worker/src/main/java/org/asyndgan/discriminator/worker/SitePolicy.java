@@ -46,6 +46,12 @@ final class SitePolicy {
             "draft.size=32..128",
             "draft.steps=0..20000",
             "draft.siteSteps=0..2500",
+            // Each round can disclose the U-Net's weights once more, and a longer training memorises more.
+            "segmentation.rounds=0..5",
+            "segmentation.steps=1..5000",
+            "segmentation.batchSize=1..16",
+            "segmentation.width=1..32",
+            "segmentation.learningRate=0.0005..0.01",
             "generator.realMasks=false");
 
     private final Map<String, Rule> rules = new LinkedHashMap<>();

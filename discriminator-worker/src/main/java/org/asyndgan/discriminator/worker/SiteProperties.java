@@ -37,6 +37,9 @@ public record SiteProperties(
                 @Bindable(defaultValue = "false")
                 boolean withholdDenoiser,
         @Flag("Also sends losses and scores of real images.") @Bindable(defaultValue = "false") boolean sendRealScores,
+        @Flag("Fine-tunes the run's U-Net on the site's images, and sends its weights. They can reveal who took part.")
+                @Bindable(defaultValue = "false")
+                boolean sendWeights,
         @Flag("What the site does if a synthetic image copies a real one.") @Bindable(defaultValue = "PAUSE")
                 CopyCheck.Mode copyCheck) {
 

@@ -18,6 +18,7 @@ import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.unet.ModelFiles;
 
 /**
  * Deletes what a site's state folder holds of its patients: images, masks, file names and trained networks.
@@ -92,18 +93,22 @@ public final class SitePurge {
         for (Path list : entries(ApprovedFiles.folder(log), name -> !needed.contains(name))) {
             remove(list, "file names and patient ids");
         }
+        remove(StoredSplit.in(state, site).file(), "the names of the training and test cases");
         remove(state.resolve("inspect.png"), "a contact sheet with real images");
         // One folder can be of several kinds, because a dry run or an evaluation may be named after its run.
         for (Path folder : entries(state, name -> true)) {
             removeIfMarked(
                     folder.resolve("site-" + site),
                     "run.json",
-                    "the denoiser and the discriminator of run " + folder.getFileName());
+                    "the denoiser, the discriminator and the snapshots of run " + folder.getFileName());
             removeIfMarked(
                     folder.resolve("results"), MARKER, "an evaluation's U-Nets, real images and scores per patient");
             if (DryRun.mayHaveWritten(folder)) {
                 removeIfMarked(folder, MARKER, "a dry run's masks and real images");
             }
+            keep(
+                    ModelFiles.ofSite(state, folder.getFileName().toString(), site),
+                    "your models, which have learnt from your patients; delete them yourself");
             keep(folder.resolve("report.html"), "an evaluation's report, which shows real images; delete it yourself");
             for (String scores : List.of("report.json", "utility.csv")) {
                 keep(folder.resolve(scores), "an evaluation's mean scores, which may be those of a single patient");

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -24,14 +25,21 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
+import org.asyndgan.discriminator.algorithm.round.ReplyOutbox;
+import org.asyndgan.discriminator.algorithm.round.RoundData;
+import org.asyndgan.discriminator.algorithm.round.SiteModels;
+import org.asyndgan.discriminator.algorithm.round.SiteRounds;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.kafka.link.SiteLink;
+import org.asyndgan.kafka.link.SiteRoundLink;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.RunContext;
@@ -47,6 +55,7 @@ import org.asyndgan.runtime.setting.SettingsLine;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
+import org.asyndgan.unet.ModelFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -169,17 +178,32 @@ final class SiteRole implements WorkerRole {
         } catch (ConsentEndedException e) {
             view.state("waiting for a run");
         } catch (CodedException e) {
-            runs.giveUp(context.run(), e);
-            LOG.warn("Abandoned run={} because={}", context.run().name(), e.getMessage());
-            view.state("waiting for a run");
-            view.refusedRun(context.run().name(), e.getMessage());
+            abandon(context.run(), e);
         }
         return NO_TASK;
     }
 
-    /** Trains the denoiser first if the site needs one, and otherwise joins at once. */
+    private void abandon(RunSettings run, CodedException error) {
+        runs.giveUp(run, error);
+        LOG.warn("Abandoned run={} because={}", run.name(), error.getMessage());
+        view.state("waiting for a run");
+        view.refusedRun(run.name(), error.getMessage());
+    }
+
+    /** Trains the denoiser first if the site needs one, and otherwise joins at once. A finished run goes on with its rounds. */
     private RunTask start(RunContext context) {
         PreparedRun prepared = reviewer.hold(context);
+        StoredSplit.in(state, properties.name()).add(prepared.images().cases());
+        RunSettings run = context.run();
+        view.opened(
+                run,
+                prepared.masks(),
+                run.discriminatorNetwork().parameterCount(),
+                properties.sendRealScores(),
+                settings.line());
+        if (runs.isInRounds(run)) {
+            return startRounds(context, prepared);
+        }
         OpenSite open = openSite(context, prepared);
         DenoiserTraining training = openDenoiser(context, open);
         Supplier<RunTask> join = () -> join(context, open, training);
@@ -189,18 +213,48 @@ final class SiteRole implements WorkerRole {
                         training, open.telemetry(), runs::announceTraining, () -> unlessAbandoned(context, join));
     }
 
+    private RunTask startRounds(RunContext context, PreparedRun prepared) {
+        RunSettings run = context.run();
+        runs.changing(run, Participation.JOINED);
+        Path folder = context.state().resolve("rounds");
+        var data =
+                RoundData.of(run, prepared.images().cases(), prepared.images().dataset());
+        var models = new SiteModels(run, data, ModelFiles.ofSite(state, run.name(), properties.name()));
+        models.claim(SiteDecisions.sha256(run) + " " + prepared.masks().fingerprint());
+        var ledger = new ReplyLedger(decisions.log(), run, SiteDecisions.sha256(run), runs::sending);
+        SiteRoundLink log = context.own(new SiteRoundLink(context.link(), run, properties.site()));
+        var replies = new ReplyOutbox(log, ledger, store(folder.resolve("replies"), identity(prepared)));
+        SiteRounds rounds = context.own(new SiteRounds(run, data, models, log, replies));
+        rounds.recover(
+                name -> snapshots(folder.resolve(name), identity(prepared), new SnapshotWarnings()),
+                properties.sendWeights(),
+                LocalSite.keyedRandomOf(run, properties.site(), secret));
+        // The scores read the test cases' files, whose names must not reach the log.
+        Consumer<CodedException> onFailure = error -> abandon(
+                run, error instanceof DatasetException ? SiteImages.withoutFileNames(properties, error) : error);
+        return new RoundTask(
+                rounds,
+                System::nanoTime,
+                new RoundReporter(context.telemetry(), view, ledger, models, onFailure, () -> {
+                    runs.endRounds(run);
+                    finished();
+                }));
+    }
+
+    private TrainingIdentity identity(PreparedRun prepared) {
+        return TrainingIdentity.of(prepared.images().run(), "site " + properties.name())
+                .with("hash of images and secret", prepared.masks().fingerprint());
+    }
+
     private OpenSite openSite(RunContext context, PreparedRun prepared) {
         RunSettings run = context.run();
         LocalSite site = context.own(LocalSite.of(run, prepared.masks(), secret));
-        view.opened(
-                run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
         // The journal is outside the run's folder, so that deleting that folder does not reset it.
         Path journals = state.resolve("site-" + properties.site() + ".answers");
         AnswerJournal sent = AnswerJournal.open(journals.resolve(SiteDecisions.sha256(run)), run, Engine.fingerprint());
         SiteTelemetry telemetry = newTelemetry(context, prepared.images(), site, sent);
-        TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
-                .with("hash of images and secret", site.masks().fingerprint());
+        TrainingIdentity identity = identity(prepared);
         // Fails now, not after the denoiser's training, if the folder belongs to another training.
         new SnapshotFolder(context.state(), identity, warning -> {}).requireSameTraining();
         return new OpenSite(prepared, site, sent, telemetry, identity);
@@ -265,7 +319,7 @@ final class SiteRole implements WorkerRole {
                 System::nanoTime,
                 open.telemetry());
         loop.recover();
-        return new SiteTask(context.run(), loop, open.telemetry(), runs, this::finished);
+        return new SiteTask(context, loop, open.telemetry(), runs, this::finished);
     }
 
     /** The files may have changed, and been approved again, while the site was training its denoiser. */
@@ -283,14 +337,24 @@ final class SiteRole implements WorkerRole {
 
     private static SnapshotSchedule snapshots(
             Path folder, TrainingIdentity identity, SnapshotSchedule.Observer observer) {
-        var store = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
-        return new SnapshotSchedule(store, System::nanoTime, observer);
+        return new SnapshotSchedule(store(folder, identity), System::nanoTime, observer);
+    }
+
+    private static SnapshotFolder store(Path folder, TrainingIdentity identity) {
+        return new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
     }
 
     /** The cache of a worker with a named run serves no later run. */
     private void finished() {
         if (servesOneRun) {
             reviewer.discardImages();
+        }
+    }
+
+    private static final class SnapshotWarnings implements SnapshotSchedule.Observer {
+        @Override
+        public void snapshotFailed(long step, String why) {
+            LOG.warn("{}", why);
         }
     }
 

@@ -10,20 +10,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteHistory;
 import org.asyndgan.discriminator.worker.Announcer.Announcement;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.discriminator.worker.Review.Offer;
 import org.asyndgan.discriminator.worker.Review.Refusal;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.RunSelector;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
@@ -41,6 +45,7 @@ final class SiteRuns implements RunSelector {
             ErrorCode.OTHER_MASKS_SHARED,
             ErrorCode.OTHER_TRAINING,
             ErrorCode.DISCRIMINATOR_DIVERGED,
+            ErrorCode.UNET_DIVERGED,
             ErrorCode.ANSWER_LIMIT,
             ErrorCode.RUN_NAME_REUSED);
 
@@ -70,6 +75,9 @@ final class SiteRuns implements RunSelector {
 
     /** The size of the audit log when {@link #sending} last found consent. */
     private long checkedEntries;
+
+    /** The names of the runs that the generator has finished, and whose rounds are not over at this site. */
+    private Set<String> inRounds = Set.of();
 
     private Instant filesCheckedAt = Instant.MIN;
 
@@ -125,10 +133,39 @@ final class SiteRuns implements RunSelector {
     }
 
     @Override
-    public void finished(Set<String> names) {
-        log.history().openRuns().stream()
-                .filter(seen -> names.contains(seen.run()))
-                .forEach(this::close);
+    public Set<String> finished(Set<String> names) {
+        Set<String> continuing = new HashSet<>();
+        for (AuditEntry seen : log.history().openRuns()) {
+            if (names.contains(seen.run()) && awaitsModel(seen)) {
+                continuing.add(seen.run());
+            } else if (names.contains(seen.run())) {
+                close(seen);
+            }
+        }
+        inRounds = continuing;
+        return names.stream().filter(name -> !continuing.contains(name)).collect(Collectors.toSet());
+    }
+
+    /** Only a site that has joined a run takes part in its rounds. */
+    private boolean awaitsModel(AuditEntry seen) {
+        SiteHistory history = log.history();
+        return serves(seen.run())
+                && history.sharedData(seen.sha256()).isPresent()
+                && !history.isDeclined(seen.run(), seen.sha256())
+                && !history.state(seen.run()).startsWith(ParticipationState.FAILED.label())
+                && (inRounds.contains(seen.run())
+                        || RunSettings.fromJson(seen.runFile()).hasRounds());
+    }
+
+    boolean isInRounds(RunSettings run) {
+        return inRounds.contains(run.name());
+    }
+
+    /** Closes a run whose rounds are over at this site. */
+    void endRounds(RunSettings run) {
+        if (log.history().isOpen(run.name(), SiteDecisions.sha256(run))) {
+            close(log.history().seen(run.name()));
+        }
     }
 
     private void close(AuditEntry seen) {

@@ -3,13 +3,13 @@ package org.asyndgan.discriminator.worker;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
-import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunTask;
 
 /** Runs a site's loop while the site is joined. Any other state ends the task; rejoining opens a new one. */
 final class SiteTask implements RunTask {
 
-    private final RunSettings run;
+    private final RunContext context;
     private final SiteTelemetry telemetry;
     private final SiteRuns runs;
     private final Runnable onFinish;
@@ -17,8 +17,8 @@ final class SiteTask implements RunTask {
     /** Empty once a decision has interrupted a step. {@link SiteRuns} then publishes the site's state. */
     private Optional<SiteLoop> loop;
 
-    SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs, Runnable onFinish) {
-        this.run = run;
+    SiteTask(RunContext context, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs, Runnable onFinish) {
+        this.context = context;
         this.loop = Optional.of(loop);
         this.telemetry = telemetry;
         this.runs = runs;
@@ -27,13 +27,19 @@ final class SiteTask implements RunTask {
 
     @Override
     public int pollOnce() {
+        if (runs.isInRounds(context.run())) {
+            // The rounds are another task, which needs neither the discriminator nor the denoiser.
+            loop.ifPresent(SiteLoop::snapshot);
+            telemetry.finished();
+            throw context.reopening();
+        }
         try {
             return loop.orElseThrow().pollOnce();
         } catch (ConsentEndedException e) {
             loop = Optional.empty();
             return 0;
         } catch (CodedException e) {
-            runs.giveUp(run, e);
+            runs.giveUp(context.run(), e);
             telemetry.retired(e);
             return 0;
         }

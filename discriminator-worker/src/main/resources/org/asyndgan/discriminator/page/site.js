@@ -84,6 +84,7 @@ function show() {
   if (!find('hold').checked) showBatch();
   showGallery();
   showDenoiser();
+  showModel();
   showSeries();
   showDiscriminator();
   showWire();
@@ -239,6 +240,12 @@ function showDenoiser() {
   find('reconstructions').replaceChildren(...denoiser.correlations.map(reconstructionFigure));
 }
 
+function showModel() {
+  const text = site.rounds.lines.join('\n');
+  find('model').hidden = !text;
+  if (find('model-text').textContent !== text) find('model-text').textContent = text;
+}
+
 function wanted() {
   return [find('series').value];
 }
@@ -291,6 +298,8 @@ function showWire() {
     ['Outgoing: gradients', number(site.batches - site.draftBatches), 'how each synthetic image should change, one per batch'],
     ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids, image sizes, patients per class (up to five) and, for volumes, their order unless --withhold-slice-order is set'],
     ['Outgoing: losses on real images', scores, 'with their scores; set by --send-real-scores'],
+    ['Outgoing: Dice scores', number(site.rounds.scores), 'of the synthetic U-Net and of the final model, each beside that of your own U-Net'],
+    ['Outgoing: weights', number(site.rounds.updates), 'of the U-Net, after a round of fine-tuning on your images; only with --send-weights'],
     ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
     ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],
     ['Kept on site: real images', number(facts.trainingImages), 'with file names and patient ids'],

@@ -83,7 +83,7 @@ class HostileLogSimulation {
     private static final SiteId MERCY = new SiteId("mercy");
     private static final KeyedRandom SECRET = new KeyedRandom(new byte[16]);
     private static final RunSettings RUN = RunSettings.DEFAULT
-            .with(Map.of("steps", 10, "image.size", SIZE, "image.symmetry", "NONE"))
+            .with(Map.of("steps", 10, "segmentation.rounds", 0, "image.size", SIZE, "image.symmetry", "NONE"))
             .with(Map.of("discriminator.kind", "PATCH", "discriminator.width", 1, "discriminator.layers", 1));
 
     private final List<TrainingSample> real = IntStream.range(0, 2)

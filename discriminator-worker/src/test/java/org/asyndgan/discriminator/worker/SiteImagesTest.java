@@ -199,6 +199,7 @@ class SiteImagesTest {
                 false,
                 false,
                 false,
+                false,
                 CopyCheck.Mode.PAUSE);
     }
 

@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Decisions are made through another {@link AuditLog} on the same file, as the command makes them. */
 class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
-    private static final RunSettings OLD = RunSettings.DEFAULT.with("name", "old");
+    private static final RunSettings OLD = RunSettings.DEFAULT.with(Map.of("name", "old", "segmentation.rounds", 0));
+    private static final RunSettings WITH_ROUNDS = OLD.with("segmentation.rounds", 5);
     private static final RunSettings NEW = OLD.with(Map.of("name", "new", "steps", 20));
     private static final RunSettings MISFIT = OLD.with("name", "misfit");
 
@@ -61,6 +62,39 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @TempDir
     Path state;
+
+    @Test
+    void aFinishedRunStaysOpenUntilItsRoundsAreOverEvenAfterARestart() {
+        joined(WITH_ROUNDS);
+        SiteRuns runs = start(Approval.MANUAL);
+
+        assertThat(runs.finished(Set.of("old"))).isEmpty();
+        assertThat(runs.select(List.of(WITH_ROUNDS))).contains(WITH_ROUNDS);
+        assertThat(runs.isInRounds(WITH_ROUNDS)).isTrue();
+
+        runs.endRounds(WITH_ROUNDS);
+        assertThat(runs.finished(Set.of("old"))).containsExactly("old");
+    }
+
+    @Test
+    void aSiteThatNeverJoinedHasNoRounds() {
+        SiteRuns runs = start(Approval.MANUAL);
+        runs.select(List.of(WITH_ROUNDS));
+        approve(WITH_ROUNDS);
+
+        assertThat(runs.finished(Set.of("old"))).containsExactly("old");
+    }
+
+    @Test
+    void aDeclineEndsTheRoundsBeforeAnythingMoreIsSent() {
+        SiteRuns runs = joined(WITH_ROUNDS);
+        runs.finished(Set.of("old"));
+
+        person().decline("old", "Ada", "");
+
+        assertThatThrownBy(runs::sending).isInstanceOf(ConsentEndedException.class);
+        assertThat(runs.finished(Set.of("old"))).containsExactly("old");
+    }
 
     @Test
     void aNewerRunTakesTheSiteOnlyOnceItIsApproved() {

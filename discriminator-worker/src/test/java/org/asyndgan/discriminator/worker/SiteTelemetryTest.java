@@ -66,7 +66,8 @@ class SiteTelemetryTest {
 
     private SiteTelemetry telemetry(boolean sends) {
         return new SiteTelemetry(
-                new SiteProperties("mercy", "data", null, List.of(), false, false, false, sends, CopyCheck.Mode.PAUSE),
+                new SiteProperties(
+                        "mercy", "data", null, List.of(), false, false, false, sends, false, CopyCheck.Mode.PAUSE),
                 new Telemetry("site/mercy", events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
                 next -> {},

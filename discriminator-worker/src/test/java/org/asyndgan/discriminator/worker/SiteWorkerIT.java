@@ -97,7 +97,8 @@ class SiteWorkerIT {
     private static final Path SAMPLES = Path.of("../samples/nuclei/fluorescence-a");
     private static final int SIDE = 64;
     private static final int PAIRS = 8;
-    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of("steps", 10, "discriminator.width", 4));
+    private static final RunSettings RUN =
+            RunSettings.DEFAULT.with(Map.of("steps", 10, "segmentation.rounds", 0, "discriminator.width", 4));
     private static final AtomicInteger FEDERATIONS = new AtomicInteger();
 
     private static LocalStack stack;

@@ -38,7 +38,8 @@ public final class GeneratorErasure {
             """
             What cannot be removed:
               - The generator's weights keep what they have learnt from the site. Only a new run without it excludes that.
-              - Copies of a data set, and networks trained on it: exported folders, and the trainer's state folder.
+              - What the other sites' U-Nets have learnt from its weights, and the models that they have already received.
+            - Copies of a data set, and networks trained on it: exported folders, and the trainer's state folder.
               - The site's style in the generator file of a finished run, until that is made again, and in its copies.
               - The profile that the site sent for planning. Delete that file yourself.
               - Backups of the brokers and of the state folder. Delete those yourself.
@@ -161,7 +162,13 @@ public final class GeneratorErasure {
                 eraseSamples(run, topics, isFinished);
             }
             topics.deleteRecords(site);
-            note("Deleted the masks, manifests, batches, answers, events, dead letters and previews of " + site + ".");
+            note(
+                    "Deleted the masks, manifests, batches, answers, scores, weights, events, dead letters and previews of "
+                            + site + ".");
+            if (topics.deleteNetworks()) {
+                note(
+                        "Deleted the averaged U-Nets on the brokers. Restart the trainer, which averages the other sites' weights again and replaces its final model.");
+            }
             eraseSnapshots(state);
             if (!SnapshotFolder.isUsed(state)) {
                 note("Without a snapshot, a run that has trained with the site can neither continue nor make its"

@@ -91,6 +91,14 @@ public sealed interface EventData {
     /** The U-Net was tested. Scores over too few patients are omitted. */
     record Scored(List<Score> scores) implements EventData {}
 
+    /**
+     * The progress of the rounds at the sites.
+     *
+     * @param round as in {@link RoundNetwork}
+     * @param awaited the sites whose replies the trainer waits for; empty once the rounds are over
+     */
+    record Round(int round, List<SiteId> awaited, List<String> results, List<String> warnings) implements EventData {}
+
     /** Mean scores over test patients. The subset is a site's name, "class NAME", or empty for all. */
     record Score(String subset, int patients, double dice, double sensitivity, double specificity, double hd95) {}
 }

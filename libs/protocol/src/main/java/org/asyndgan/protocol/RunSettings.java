@@ -84,6 +84,9 @@ public record RunSettings(
     /** The name of a class or region. */
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
+    /** A U-Net with this many feature maps at its lowest level has 35 MB of weights, which fit into one record. */
+    private static final int MAX_SENT_FEATURES = 512;
+
     private static final int SAMPLES_PER_MASK = 4;
 
     /** Limits of the default data set, which keep its generation to a few hours on one core. */
@@ -264,6 +267,16 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
+    /** Whether the trainer sends its U-Net to the sites. */
+    public boolean hasRounds() {
+        return segmentation.rounds() > 0;
+    }
+
+    /** The round in which the sites get the final model. */
+    public int finalRound() {
+        return segmentation.rounds() + 1;
+    }
+
     /** The side of what the GAN trains on. The generator TRANSPOSED normalises over its input, so it needs whole images. */
     public int patchSize() {
         return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
@@ -415,6 +428,10 @@ public record RunSettings(
     public void requireNetworksFit() {
         requireSideFits("image.size", dataset().imageSize());
         requireSideFits("image.patch", patchSize());
+        require(
+                !hasRounds() || (segmentation.width() << segmentation.depth()) <= MAX_SENT_FEATURES,
+                "A U-Net with more than " + MAX_SENT_FEATURES
+                        + " feature maps at its lowest level is too large to send to the sites; lower segmentation.width or segmentation.depth, or set segmentation.rounds to 0");
     }
 
     private void requireSideFits(String path, int size) {
@@ -623,6 +640,9 @@ public record RunSettings(
     /** Settings of the U-Net trained on the synthetic data set, and of the baseline U-Nets. */
     public record SegmentationSettings(
             @Help("Number of U-Net training steps") long steps,
+            @Help(
+                            "Number of rounds in which the sites that agree fine-tune the U-Net. With 0 it is not sent to the sites at all, and the data set stays unvalidated")
+                    int rounds,
             @Help("Number of samples per U-Net training step") int batchSize,
             @Help("Number of feature maps in the U-Net's top level") int width,
             @Help(
@@ -634,6 +654,7 @@ public record RunSettings(
 
         public SegmentationSettings {
             requireRange("segmentation.steps", steps, 1, MAX_STEPS);
+            requireRange("segmentation.rounds", rounds, 0, 100);
             requireRange("segmentation.batchSize", batchSize, 1, 4096);
             requireRange("segmentation.width", width, 1, 256);
             requireRange("segmentation.depth", depth, 1, 8);

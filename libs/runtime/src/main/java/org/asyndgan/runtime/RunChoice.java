@@ -64,7 +64,7 @@ final class RunChoice {
         if (role.site().isPresent()) {
             latestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
         }
-        role.selector().ifPresent(selector -> selector.finished(Set.copyOf(done)));
+        role.selector().ifPresent(selector -> done.retainAll(selector.finished(Set.copyOf(done))));
         List<RunSettings> open = latestFirst.stream()
                 .map(RunStatus::settings)
                 .filter(run -> !isDone(run) && hasTopics(run, catalog))

@@ -16,7 +16,7 @@ public interface RunTask {
         return false;
     }
 
-    /** Called when the task is done or, at a site, when the generator has finished the run. */
+    /** Called when the task is done or, at a site, when the run is over for that site. */
     default void finish() {}
 
     /** Called when the process shuts down before the task is done. */

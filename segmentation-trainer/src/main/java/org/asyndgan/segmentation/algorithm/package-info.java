@@ -1,6 +1,6 @@
 /**
- * Trains and scores the segmentation U-Net, on synthetic samples or, for comparison, on real ones.
+ * Collects the synthetic data set, and takes its U-Net through the rounds at the sites.
  *
- * <p>Read {@code SegmentationTraining} first. The other types load its data, augment it, and predict masks.
+ * <p>Read {@code RoundCoordinator} first. The U-Net's own training is in {@code org.asyndgan.unet}.
  */
 package org.asyndgan.segmentation.algorithm;

@@ -2,6 +2,7 @@ package org.asyndgan.segmentation.evaluation;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,9 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -23,11 +27,11 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
-import org.asyndgan.segmentation.algorithm.TestSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * Trains and evaluates the U-Nets of one seed.
@@ -50,6 +54,8 @@ public final class Comparison {
 
     /** The results of pre-training, by the sites whose validation samples have selected them. */
     private final Map<List<String>, float[]> finishedWeights = new ConcurrentHashMap<>();
+
+    private Optional<FloatTensor> start = Optional.empty();
 
     /**
      * Checks that these training sets fit in memory, then loads the real samples.
@@ -86,7 +92,7 @@ public final class Comparison {
     }
 
     /**
-     * Trains a U-Net on a training set other than {@link TrainingSet#FEDAVG}, and returns its score.
+     * Trains a U-Net on a training set other than {@link TrainingSet#FINAL}, and returns its score.
      *
      * @param synthetic the set's synthetic samples, the same in every call for one set; empty if it uses none
      * @param steps receives the number of each step, from 1, except those of a pre-training that is reused;
@@ -94,6 +100,20 @@ public final class Comparison {
      */
     public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
         return cached(set, () -> train(set, synthetic, steps, uNet -> evaluate(set, uNet)));
+    }
+
+    /** Scores weights [P] that were trained elsewhere on this set. */
+    public UNetScore score(TrainingSet set, FloatTensor weights) {
+        return cached(set, () -> {
+            try (var uNet = SegmentationTraining.finished(run, weights, samples(set, real.training()))) {
+                return evaluate(set, uNet);
+            }
+        });
+    }
+
+    /** Makes the U-Nets “both” start from these weights [P], instead of a pre-training on the synthetic images. */
+    public void startFrom(FloatTensor weights) {
+        start = Optional.of(weights);
     }
 
     /** Returns the file of a set's network, and trains it as {@link #score} does unless the file exists. Needs no test cases. */
@@ -134,11 +154,24 @@ public final class Comparison {
                 uNet.learnFrom(samples(set, synthetic));
             }
             long before = run.segmentation().steps() - own.segmentation().steps();
-            finish(uNet, step -> steps.accept(before + step));
+            if (set.equals(TrainingSet.FEDAVG)) {
+                new FedAvgBaseline(run, real, trainingPatients()).train(uNet, steps);
+            } else {
+                finish(uNet, step -> steps.accept(before + step));
+            }
             NetworkFile network = uNet.file(Map.of());
             folder.write(fileOf(set, NETWORK), file -> SafeTensors.write(file, network.tensors(), network.metadata()));
             return result.apply(uNet);
         }
+    }
+
+    private Map<String, Integer> trainingPatients() {
+        return test.sites().stream()
+                .filter(site -> !real.training(site.name()).isEmpty())
+                .collect(Collectors.toMap(SiteFolder::name, site -> (int) site.cases(Split.TRAIN).stream()
+                        .map(CaseFiles::group)
+                        .distinct()
+                        .count()));
     }
 
     private long fineTuningSteps() {
@@ -146,6 +179,9 @@ public final class Comparison {
     }
 
     private float[] pretrain(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        if (start.isPresent()) {
+            return start.get().toArray();
+        }
         RunSettings own =
                 run.with("segmentation.steps", Math.max(1, run.segmentation().steps() - fineTuningSteps()));
         try (SegmentationTraining uNet = new SegmentationTraining(own, validation(set))) {
@@ -219,6 +255,10 @@ public final class Comparison {
             }
             gan.plusImages(bytes).require();
         }
-        SegmentationTraining.memory(run).plusImages(bytes).require();
+        MemoryEstimate each = SegmentationTraining.memory(run);
+        Collections.nCopies(sets.contains(TrainingSet.FEDAVG) ? settings.sites().size() : 0, each).stream()
+                .reduce(each, MemoryEstimate::plus)
+                .plusImages(bytes)
+                .require();
     }
 }

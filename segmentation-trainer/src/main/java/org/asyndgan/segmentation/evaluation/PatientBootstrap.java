@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.function.DoubleBinaryOperator;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.asyndgan.base.Seed;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.asyndgan.unet.dice.PatientScore;
+import org.asyndgan.unet.dice.SegmentationScore;
 
 /**
  * A statistic of some test patients, and its values on resamples of them (the Bayesian bootstrap).

@@ -3,8 +3,8 @@ package org.asyndgan.segmentation.evaluation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * A report that reads from the top: alarms, verdict, pictures, one chart, and then folded details.
@@ -66,9 +66,10 @@ public record ResultPage(
             case ASYNDGAN -> "The synthetic data set alone, without any real image.";
             case REAL_ALL -> "The real images of all sites, as if the hospitals could pool them.";
             case FEDAVG ->
-                "The sites train one U-Net on their real images by averaging its weights (FedAvg). They divide the steps among them.";
+                "The sites train one U-Net on their real images by averaging its weights (FedAvg). Together they take as many steps as the final model has had.";
 
-            case TUNED_MEAN -> "The mean of the weights of all sites’ U-Nets “both”.";
+            case FINAL ->
+                "The final model: the U-Net from the synthetic images, after the sites have fine-tuned it in a few rounds. It has taken more steps than the others, and weights have left the sites.";
             case OWN -> "The real images of that site alone.";
             case BOTH -> "First the synthetic data set (pre-training), and then the real images of that site.";
         };

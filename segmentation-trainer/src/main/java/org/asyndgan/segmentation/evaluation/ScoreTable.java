@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.runtime.page.ClassColours;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.SegmentationScore;
 
 /** The scores of one or more U-Nets on the same test set, with one row per training set. */
 public record ScoreTable(List<UNetScore> scores) {

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.PatientScore;
 
 /**
  * What a synthetic data set is worth, overall and to each site. It holds only means over patients.
@@ -36,7 +36,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     private static final String BOTH_LEGEND =
             " “Both” takes two thirds of the same number of steps on the synthetic images, and the rest on the own ones; it keeps seeing synthetic ones if the site lacks a class.";
     private static final String FEDAVG_LEGEND =
-            " fedavg divides the steps among the sites, so it sees as many samples as real-all.";
+            " FedAvg, from random weights (fedavg) or from a synthetic start (final), takes more steps than the other U-Nets, and needs weights to leave the sites.";
 
     /** Compares U-Nets that were scored on the same patients. */
     public static Utility of(List<UNetScore> scores) {
@@ -148,7 +148,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
 
     /** Returns the tables and their legend as Markdown. */
     public String markdown() {
-        boolean hasFedAvg = overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG));
+        boolean hasFedAvg =
+                overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG) || one.isOf(TrainingSet.FINAL));
         return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining())
                 + legend()
                 + (hasFedAvg ? FEDAVG_LEGEND : "");
@@ -223,6 +224,11 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             Estimate both,
             Estimate syntheticMinusOwn,
             Estimate bothMinusOwn) {
+
+        /** Whether “both” loses clearly against the own images or, with too few patients to tell, by more than 0.02. */
+        public boolean prefersOwn() {
+            return bothMinusOwn.hasInterval() ? bothMinusOwn.high() < 0 : bothMinusOwn.value() < -0.02;
+        }
 
         private Map<String, Estimate> byName() {
             return new TreeMap<>(Map.of(

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.Utility.Overall;
 import org.asyndgan.segmentation.evaluation.Utility.Site;
+import org.asyndgan.unet.TrainingSet;
 
 /**
  * States a {@link Utility} in one sentence about all test patients and, if sites were compared, one about them.
@@ -15,7 +15,8 @@ import org.asyndgan.segmentation.evaluation.Utility.Site;
  */
 final class UtilityVerdict {
 
-    private static final List<TrainingSet> ALTERNATIVES = List.of(TrainingSet.REAL_ALL, TrainingSet.FEDAVG);
+    private static final List<TrainingSet> ALTERNATIVES =
+            List.of(TrainingSet.REAL_ALL, TrainingSet.FEDAVG, TrainingSet.FINAL);
 
     private UtilityVerdict() {}
 

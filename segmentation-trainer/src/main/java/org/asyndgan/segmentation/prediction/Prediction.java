@@ -43,9 +43,9 @@ import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.StateJson;
-import org.asyndgan.segmentation.algorithm.BrightnessRange;
-import org.asyndgan.segmentation.algorithm.SampleAugmentation;
-import org.asyndgan.segmentation.algorithm.Segmenter;
+import org.asyndgan.unet.BrightnessRange;
+import org.asyndgan.unet.SampleAugmentation;
+import org.asyndgan.unet.Segmenter;
 
 /**
  * Segments pictures and volumes with a trained network.

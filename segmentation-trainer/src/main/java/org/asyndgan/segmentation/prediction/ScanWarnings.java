@@ -9,7 +9,7 @@ import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.BrightnessRange;
+import org.asyndgan.unet.BrightnessRange;
 
 /** Finds how a scan differs from a network's training data, and what keeps its mask from fitting it in other tools. */
 record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness) {

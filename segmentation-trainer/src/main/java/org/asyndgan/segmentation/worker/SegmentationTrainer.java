@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
+import org.asyndgan.kafka.link.TrainerRoundLink;
 import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.protocol.port.TrainerRoundLog;
 import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.Worker;
@@ -17,8 +19,9 @@ import org.asyndgan.runtime.WorkerRole;
 import org.asyndgan.runtime.setting.SettingsException;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
+import org.asyndgan.unet.UNetScore;
 
-/** The worker that trains a U-Net on a run's synthetic data set and, if it has real cases, evaluates it on them. */
+/** The worker that trains a U-Net on a run's synthetic data set, and has the sites validate and fine-tune it. */
 @Singleton
 @Requires(env = SegmentationTrainer.NAME)
 public final class SegmentationTrainer implements WorkerRole {
@@ -26,11 +29,14 @@ public final class SegmentationTrainer implements WorkerRole {
     /** The worker's name in events, snapshots and the state folder. */
     public static final String NAME = "segmenter";
 
-    /** File in the state folder with the U-Net trained on synthetic data. */
-    public static final String NETWORK_FILE = "network.safetensors";
-
-    /** File with the {@link org.asyndgan.segmentation.algorithm.UNetScore} of the U-Net trained on synthetic data, written after the network file. */
+    /** File with the {@link org.asyndgan.unet.UNetScore} of the U-Net trained on synthetic data, written after the network file. */
     public static final String SCORE_FILE = "score.json";
+
+    /** File with the score of the final model, if any site has fine-tuned it. */
+    public static final String FINAL_SCORE_FILE = "final-score.json";
+
+    /** File with the {@link org.asyndgan.segmentation.algorithm.RoundResult}, written last. */
+    public static final String ROUNDS_FILE = "rounds.json";
 
     private final SegmenterProperties properties;
     private final Optional<Consumer<TrainerResult>> report;
@@ -47,22 +53,26 @@ public final class SegmentationTrainer implements WorkerRole {
     }
 
     /**
-     * Runs until the U-Net is trained and any test images are scored, or the process is stopped.
+     * Runs until the rounds are over and any test images are scored, or the process is stopped.
      *
-     * @param report receives the result
+     * @param report receives the result before the rounds, after the validation, and at the end
      * @return the exit code, see {@link Worker#run}
      */
     public static int run(WorkerArguments arguments, Optional<Consumer<TrainerResult>> report) {
         return Worker.run(NAME, arguments, report.map(Report::new).stream().toArray());
     }
 
+    /** Reads the scores in a finished trainer's state folder: that of the synthetic U-Net, and any of a final model. */
+    public static List<UNetScore> scoresIn(Path state) {
+        UNetScore synthetic = UNetScore.read(state.resolve(SCORE_FILE));
+        Path ofFinal = state.resolve(FINAL_SCORE_FILE);
+        return Files.exists(ofFinal) ? List.of(synthetic, UNetScore.read(ofFinal)) : List.of(synthetic);
+    }
+
     @Override
     public RunTask open(RunContext context) {
         RunTail<SyntheticSample> samples = context.own(RunTail.samples(context.link(), context.run()));
-        var inbox = new TopicInbox(
-                samples,
-                context.own(new RunCatalog(context.link())),
-                context.run().name());
+        var inbox = new TopicInbox(samples, context.own(new RunCatalog(context.link())), context);
         var telemetry = new SegmenterTelemetry(context.telemetry(), context.run());
         SegmenterTask task =
                 context.own(new SegmenterTask(context.run(), properties, context.state(), inbox, telemetry, report));
@@ -72,7 +82,8 @@ public final class SegmentationTrainer implements WorkerRole {
 
     record Report(Consumer<TrainerResult> consumer) {}
 
-    private record TopicInbox(RunTail<SyntheticSample> samples, RunCatalog catalog, String run) implements SampleInbox {
+    private record TopicInbox(RunTail<SyntheticSample> samples, RunCatalog catalog, RunContext context)
+            implements SampleInbox {
 
         @Override
         public List<SyntheticSample> poll() {
@@ -81,11 +92,16 @@ public final class SegmentationTrainer implements WorkerRole {
 
         @Override
         public boolean drainIfFinished(Consumer<SyntheticSample> consumer) {
-            if (!catalog.isFinished(run)) {
+            if (!catalog.isFinished(context.run().name())) {
                 return false;
             }
             samples.readToEnd(consumer);
             return true;
+        }
+
+        @Override
+        public TrainerRoundLog openRounds() {
+            return context.own(new TrainerRoundLink(context.link(), context.run()));
         }
     }
 }

@@ -3,6 +3,9 @@ package org.asyndgan.segmentation.worker;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
+import io.micronaut.core.bind.annotation.Bindable;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -25,7 +28,15 @@ public record SegmenterProperties(
                 List<String> labelMap,
         @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Net. Default: random.") @Nullable
                 String initialWeights,
-        @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept) {
+        @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,
+        @Flag("Minutes to wait for the sites in each round, before going on without the late ones.")
+                @Bindable(defaultValue = "360")
+                @Min(1)
+                @Max(SegmenterProperties.MAX_ROUND_MINUTES)
+                int roundMinutes) {
+
+    /** Two days, which is well below the time after which a site gives up waiting. */
+    public static final int MAX_ROUND_MINUTES = 2880;
 
     static final String PREFIX = "asyndgan.segmenter";
 

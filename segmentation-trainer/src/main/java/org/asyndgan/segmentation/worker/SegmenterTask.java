@@ -1,8 +1,11 @@
 package org.asyndgan.segmentation.worker;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,34 +14,42 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.runtime.InitialWeights;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.checkpoint.StateJson;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.RoundCoordinator;
+import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
-import org.asyndgan.segmentation.algorithm.TestSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 
-/** Collects a run's final synthetic data set, then trains a U-Net, one step per poll, and scores it on any test images. */
+/** Collects a run's final synthetic data set, trains a U-Net on it, one step per poll, and then conducts the rounds at the sites. */
 final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Masks with fewer foreground pixels may be equal by chance. */
@@ -59,7 +70,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final SampleFile received;
     private final SegmentationTraining training;
     private List<TrainingSample> synthetic = List.of();
-    private Optional<UNetScore> result = Optional.empty();
+    private final List<UNetScore> scores = new ArrayList<>();
+    private Optional<RoundCoordinator> rounds = Optional.empty();
 
     private boolean isDone;
     private SnapshotSchedule snapshots;
@@ -136,7 +148,9 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         if (synthetic.isEmpty()) {
             return collect();
         }
-        if (training.isFinished()) {
+        if (rounds.isPresent()) {
+            coordinate(rounds.get());
+        } else if (training.isFinished()) {
             finishTraining();
         } else {
             step();
@@ -190,22 +204,61 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     }
 
     private void finishTraining() {
-        if (!test.sites().isEmpty()) {
-            result = Optional.of(training.score(TrainingSet.ASYNDGAN, test));
+        save(TrainingSet.ASYNDGAN, training, ModelFiles.NETWORK, SegmentationTrainer.SCORE_FILE);
+        scores.forEach(telemetry::scored);
+        isDone = !run.hasRounds();
+        if (!isDone) {
+            // The data set does not wait for the sites.
+            report();
+            rounds = Optional.of(new RoundCoordinator(
+                    run,
+                    inbox.openRounds(),
+                    Duration.ofMinutes(properties.roundMinutes()),
+                    System::nanoTime,
+                    telemetry::leftOut));
+            rounds.get().start(training.weights(), received.first().origin().revision());
         }
-        write();
-        result.ifPresent(telemetry::scored);
-        isDone = true;
     }
 
-    private void write() {
+    private void coordinate(RoundCoordinator coordinator) {
+        if (coordinator.isDone()) {
+            saveFinalModel(coordinator.network());
+            isDone = true;
+            return;
+        }
+        DatasetValidation before = roundResult().validation();
+        coordinator.pollOnce();
+        telemetry.coordinated(coordinator);
+        if (!roundResult().validation().equals(before)) {
+            report();
+        }
+    }
+
+    /** Without updates there is only the synthetic U-Net. The files of an earlier start may hold an erased site's weights. */
+    private void saveFinalModel(RoundNetwork network) {
+        FolderTree.discard(state.resolve(ModelFiles.FINAL));
+        FolderTree.discard(state.resolve(SegmentationTrainer.FINAL_SCORE_FILE));
+        if (network.updates() > 0) {
+            try (var model = SegmentationTraining.finished(run, network.weights(), synthetic)) {
+                save(TrainingSet.FINAL, model, ModelFiles.FINAL, SegmentationTrainer.FINAL_SCORE_FILE);
+            }
+        }
+    }
+
+    private void save(TrainingSet set, SegmentationTraining uNet, String networkFile, String scoreFile) {
         Map<String, String> metadata = new TreeMap<>();
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
+        write(networkFile, uNet.file(metadata)::writeTo);
+        if (!test.sites().isEmpty()) {
+            UNetScore score = uNet.score(set, test);
+            write(scoreFile, score::writeTo);
+            scores.add(score);
+        }
+    }
+
+    private void write(String name, AtomicFile.Writing writing) {
         try {
-            training.file(metadata).writeTo(state.resolve(SegmentationTrainer.NETWORK_FILE));
-            if (result.isPresent()) {
-                result.get().writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
-            }
+            writing.to(state.resolve(name));
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
@@ -222,8 +275,27 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public void finish() {
+        byte[] json = StateJson.write(roundResult()).getBytes(StandardCharsets.UTF_8);
+        write(SegmentationTrainer.ROUNDS_FILE, file -> PrivateFiles.write(file, json));
+        telemetry.finished(roundResult());
+        report();
+    }
+
+    private RoundResult roundResult() {
+        return rounds.map(RoundCoordinator::result).orElse(RoundResult.NONE);
+    }
+
+    private void report() {
         report.ifPresent(page -> page.accept(new TrainerResult(
-                state, run, start, properties.testFolders(), result, received, new TreeMap<>(real.examples()))));
+                state,
+                run,
+                start,
+                properties.testFolders(),
+                List.copyOf(scores),
+                roundResult(),
+                isDone,
+                received,
+                new TreeMap<>(real.examples()))));
     }
 
     @Override

@@ -3,20 +3,25 @@ package org.asyndgan.segmentation.worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import org.asyndgan.protocol.EventData.Round;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Trained;
 import org.asyndgan.protocol.EventData.Validated;
+import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Pace;
 import org.asyndgan.runtime.telemetry.Telemetry;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.asyndgan.segmentation.algorithm.RoundCoordinator;
+import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.SegmentationScore;
 
 /** Defines and emits the trainer's events. */
 final class SegmenterTelemetry implements SnapshotSchedule.Observer {
@@ -54,11 +59,20 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             .problem(
                     "test cases",
                     "{samples} synthetic samples have the mask of a test case, so the scores are too high");
+    private static final EventType ROUND = EventType.info("round")
+            .publishedWithoutText()
+            .gauge("asyndgan.segmenter.round", "round")
+            .health("{stage}", "the replies of {awaited}");
+    private static final EventType LEFT_OUT = EventType.warn("leftOut").published();
+    private static final EventType FINISHED = EventType.info("finished").published();
+    private static final EventType RESULT = EventType.info("result");
+    private static final EventType CAVEAT = EventType.warn("caveat");
     private static final EventType STOPPED = EventType.info("stopped").published();
 
     private final Telemetry telemetry;
     private final RunSettings run;
     private final Pace pace = new Pace();
+    private Optional<Round> lastRound = Optional.empty();
 
     SegmenterTelemetry(Telemetry telemetry, RunSettings run) {
         this.telemetry = telemetry;
@@ -110,6 +124,42 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         scores.addAll(publishable("", scored.sites()));
         scores.addAll(publishable("class ", classes));
         telemetry.event(SCORED).data(new Scored(scores)).emit();
+    }
+
+    /** Reports the progress of the rounds, if it has changed. */
+    void coordinated(RoundCoordinator rounds) {
+        int round = rounds.network().round();
+        RoundResult result = rounds.result();
+        var now = new Round(
+                round,
+                rounds.awaited(),
+                result.results(),
+                round == RoundNetwork.VALIDATION ? List.of() : result.datasetWarnings());
+        if (!now.awaited().isEmpty() && !lastRound.equals(Optional.of(now))) {
+            lastRound = Optional.of(now);
+            telemetry
+                    .event(ROUND)
+                    .data(now)
+                    .with("round", round)
+                    .with("stage", RoundNetwork.describe(round, run))
+                    .with("awaited", now.awaited())
+                    .emit();
+        }
+    }
+
+    void leftOut(String reason) {
+        telemetry.event(LEFT_OUT).with("reason", reason).emit();
+    }
+
+    void finished(RoundResult result) {
+        result.results()
+                .forEach(line -> telemetry.event(RESULT).local("text", line).emit());
+        result.warnings()
+                .forEach(line -> telemetry.event(CAVEAT).local("text", line).emit());
+        telemetry
+                .event(FINISHED)
+                .data(new Round(run.finalRound(), List.of(), result.results(), result.warnings()))
+                .emit();
     }
 
     private void log(String className, SegmentationScore score) {

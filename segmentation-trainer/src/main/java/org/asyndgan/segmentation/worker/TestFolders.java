@@ -14,7 +14,7 @@ import org.asyndgan.imaging.inspect.AnnotationSurvey;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.SettingsException;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.unet.SegmentationData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,9 +7,9 @@ import static org.asyndgan.segmentation.evaluation.TestScores.own;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.SegmentationScore;
 import org.junit.jupiter.api.Test;
 
 class ScoreTableTest {

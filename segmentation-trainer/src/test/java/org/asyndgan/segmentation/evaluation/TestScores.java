@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.ConfusionMatrix;
+import org.asyndgan.unet.dice.PatientScore;
 
 /** Patients with chosen Dice scores. */
 public final class TestScores {

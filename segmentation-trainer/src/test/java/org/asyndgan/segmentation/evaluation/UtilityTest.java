@@ -8,8 +8,8 @@ import static org.asyndgan.segmentation.evaluation.TestScores.uNet;
 
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.Test;
 
 class UtilityTest {
@@ -27,7 +27,7 @@ class UtilityTest {
         assertThat(utility.verdict())
                 .isEqualTo(
                         "A U-Net trained only on the synthetic images reaches Dice 0.70 on 10 real test patients"
-                                + " (95 % interval 0.70 to 0.70), against 0.80 with federated training (clearly more)."
+                                + " (95 % interval 0.70 to 0.70), against 0.80 with FedAvg (clearly more)."
                                 + " Compared with a site’s own images, the synthetic ones are clearly worse (at 2 of 2 sites) on its own patients,"
                                 + " and clearly better (at 2 of 2 sites) on other sites’ patients;"
                                 + " pre-training on them clearly helps (at 1 of 2 sites) and clearly hurts (at 1 of 2 sites) on its own patients.");
@@ -35,7 +35,7 @@ class UtilityTest {
 
     @Test
     void explainsFedAvgOnlyIfItIsShown() {
-        assertThat(utility.markdown()).contains("fedavg divides the steps");
+        assertThat(utility.markdown()).contains("FedAvg, from random weights");
         assertThat(Utility.of(List.of(uNet(TrainingSet.ASYNDGAN, 1, 1))).markdown())
                 .doesNotContain("fedavg");
     }

@@ -39,13 +39,14 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.protocol.port.TrainerRoundLog;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.telemetry.Meters;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,11 +61,18 @@ class SegmenterTaskTest implements SampleInbox {
     private static final int STEPS = 4;
     private static final int SAMPLES = 3;
     private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
-            "image.size", SIDE,
-            "segmentation.steps", STEPS,
-            "segmentation.batchSize", 2,
-            "segmentation.width", 2,
-            "segmentation.depth", 1));
+            "image.size",
+            SIDE,
+            "segmentation.steps",
+            STEPS,
+            "segmentation.rounds",
+            0,
+            "segmentation.batchSize",
+            2,
+            "segmentation.width",
+            2,
+            "segmentation.depth",
+            1));
 
     @TempDir
     Path folder;
@@ -92,10 +100,10 @@ class SegmenterTaskTest implements SampleInbox {
         }
 
         UNetScore score = UNetScore.read(folder.resolve("state/score.json"));
-        assertThat(result.score()).hasValue(score);
+        assertThat(result.scores()).containsExactly(score);
         assertThat(score.samples()).isEqualTo(SAMPLES);
         assertThat(score.score().patients()).isEqualTo(5);
-        assertThat(((Scored) events.get(events.size() - 1).data()).scores())
+        assertThat(((Scored) events.get(events.size() - 2).data()).scores())
                 .extracting(Score::subset, Score::patients, Score::dice)
                 .containsExactly(tuple("", 5, score.dice()), tuple("mercy", 5, score.dice()));
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
@@ -115,7 +123,7 @@ class SegmenterTaskTest implements SampleInbox {
             finish(task);
         }
 
-        assertThat(result.score()).isEmpty();
+        assertThat(result.scores()).isEmpty();
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).tensors())
                 .isEqualTo(NetworkFile.read(folder.resolve("scored/network.safetensors"))
                         .tensors());
@@ -159,7 +167,7 @@ class SegmenterTaskTest implements SampleInbox {
             finish(task);
         }
 
-        assertThat(result.score().orElseThrow().samples()).isEqualTo(2);
+        assertThat(result.scores().get(0).samples()).isEqualTo(2);
     }
 
     @Test
@@ -181,7 +189,7 @@ class SegmenterTaskTest implements SampleInbox {
 
         runToEnd("state");
 
-        assertThat(eventNames()).containsExactly("started", "training", "trained", "scored");
+        assertThat(eventNames()).containsExactly("started", "training", "trained", "scored", "finished");
         assertThat(((Scored) events.get(3).data()).scores())
                 .as("the scores of the only test patient")
                 .isEmpty();
@@ -259,7 +267,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void readsNoTrainingCases() {
-        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, null);
+        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, null, 1);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
         SegmentationData scoredOn =
                 TestFolders.read(run, TestFolders.find(run, properties), properties, folder.resolve("cache"));
@@ -271,7 +279,7 @@ class SegmenterTaskTest implements SampleInbox {
     @Test
     void refusesTwoSitesOfOneName() {
         String data = folder.resolve("data").toString();
-        var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, null);
+        var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, null, 1);
 
         assertThatThrownBy(() ->
                         TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, folder.resolve("cache")))
@@ -280,7 +288,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void refusesAMissingFolderBeforeThereIsARun() {
-        var properties = new SegmenterProperties(List.of("nowhere"), null, null, null);
+        var properties = new SegmenterProperties(List.of("nowhere"), null, null, null, 1);
 
         assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
                 .hasMessageContainingAll("--test", "nowhere", "ADG-503");
@@ -315,13 +323,18 @@ class SegmenterTaskTest implements SampleInbox {
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(testFolders, null, null, null),
+                new SegmenterProperties(testFolders, null, null, null, 1),
                 folder.resolve(state),
                 this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),
                 Optional.of(found -> result = found));
         task.recover();
         return task;
+    }
+
+    @Override
+    public TrainerRoundLog openRounds() {
+        throw new AssertionError("A run without rounds sends nothing to the sites");
     }
 
     @Override

@@ -9,11 +9,14 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.PublishedSamples;
 import org.asyndgan.kafka.link.RunCatalog;
+import org.asyndgan.kafka.link.TrainerRoundLink;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.RoundCoordinator;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,15 +66,28 @@ public final class DatasetCommand implements Runnable {
         List<UNetScore> known = scores(run);
         try (SampleFile samples =
                 PublishedSamples.read(link, run, Objects.requireNonNullElse(target.getParent(), target))) {
+            DatasetValidation validation = validation(link, run, samples);
+            print(validation.text());
             if (folder.exists()) {
                 folder.requireWrittenFrom(samples, run);
-                print(target + " already contains the data set of run " + run.name() + "; nothing was changed.");
+                print(target + " already contains the data set of run " + run.name()
+                        + "; nothing was changed. For a data card with today's verdict, choose a new --out.");
             } else {
+
                 folder.write(samples, run, known);
+                folder.addResults(samples, run, known, validation, Optional.empty());
+
                 print(samples.expected() + " synthetic images with their masks are in " + target
                         + "; to train nnU-Net on them:");
                 print(folder.nnUNet(folder.run()));
             }
+        }
+    }
+
+    private static DatasetValidation validation(LinkSettings link, RunSettings run, SampleFile samples) {
+        try (var rounds = new TrainerRoundLink(link, run)) {
+            return RoundCoordinator.validationIn(
+                    rounds, samples.first().origin().revision());
         }
     }
 

@@ -1,13 +1,19 @@
 package org.asyndgan.cli;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
@@ -20,6 +26,7 @@ import org.asyndgan.cli.run.RunOutcome;
 import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -29,15 +36,18 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
-import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,9 +63,8 @@ import picocli.CommandLine.Option;
         footer = "  ./asyndgan evaluate --synthetic synthetic --data /data/mercy --out evaluation")
 public final class EvaluateCommand implements Runnable {
 
-    private static final String SPLIT =
-            "The test patients must be those held out during the run, which this command cannot check."
-                    + " Patients who trained the generator favour the synthetic images.";
+    private static final String UNKNOWN_SPLIT =
+            "No split of these cases is stored. If they were in the run, give --state: patients who trained the generator or the model would inflate their scores.";
 
     @Option(
             names = "--synthetic",
@@ -64,11 +73,7 @@ public final class EvaluateCommand implements Runnable {
             description = "A data set that dataset, train or demo wrote.")
     private Path synthetic;
 
-    @Option(
-            names = "--data",
-            required = true,
-            paramLabel = "DIR",
-            description = "Your site folder, with the split that it had in the run.")
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Your site folder.")
     private Path data;
 
     @Option(
@@ -77,6 +82,20 @@ public final class EvaluateCommand implements Runnable {
             paramLabel = "DIR",
             description = "Output folder; it will contain real images.")
     private Path out;
+
+    @Option(
+            names = "--weights",
+            paramLabel = "PATH",
+            description =
+                    "The run's final model, or its folder. It is scored too, and the U-Net “both” starts from it.")
+    private Optional<Path> weights = Optional.empty();
+
+    @Option(
+            names = "--state",
+            paramLabel = "DIR",
+            description =
+                    "The state folder of your site's worker, which stores the split. Default: that of a local run beside the data set, or ASYNDGAN_STATE, or state.")
+    private Optional<Path> state = Optional.empty();
 
     @Option(names = "--segmentation-steps", paramLabel = "N", description = "Steps per U-Net (default: the run's).")
     private Long steps;
@@ -100,6 +119,8 @@ public final class EvaluateCommand implements Runnable {
             String identity = dataset.identity();
             Map<String, String> described = settings.describe();
             described.putAll(Map.of("synthetic", identity, "label-map", labels.rules.toString()));
+            Optional<FloatTensor> model = weights.map(given -> read(RunFolder.findModel(given), settings.run()));
+            model.ifPresent(values -> described.put("weights", Integer.toHexString(Arrays.hashCode(values.toArray()))));
             ResultFolder cache = new ResultFolder(out.resolve("results"));
             if (Files.notExists(cache.path())) {
                 cache.writeText(SitePurge.MARKER, "");
@@ -119,8 +140,11 @@ public final class EvaluateCommand implements Runnable {
                         cache.path().resolve("copies"),
                         screen);
                 var comparison = new Comparison(settings, cache, real);
+                model.ifPresent(comparison::startFrom);
+                List<UNetScore> scores = new ArrayList<>();
                 if (settings.hasTestCases()) {
-                    List<UNetScore> scores = train(comparison, settings, samples, screen);
+                    scores.addAll(train(comparison, settings, samples, screen));
+                    model.ifPresent(values -> scores.add(comparison.score(TrainingSet.FINAL, values)));
                     RunReport report = RunReport.of(
                                     settings.run(),
                                     Map.of("data", data.toString(), "synthetic", identity),
@@ -130,48 +154,104 @@ public final class EvaluateCommand implements Runnable {
                             .withAlarms(copies.alarms());
                     String pictures = RealReferences.of(real.trainingBySite(), settings.run())
                             .picturesBeside(samples, settings.run());
-                    show(report, pictures + Html.note(copies.description()), screen);
+                    show(report, pictures + Html.note(copies.description()), notes(settings), screen);
                 }
-                if (copies.alarms().isEmpty()) {
-                    screen.note(copies.description());
-                }
-                recommend(comparison, settings, samples, cache, screen);
+                FolderTree.discard(cache.path().resolve(ModelFiles.NETWORK));
                 copies.requireNone();
+                screen.note(copies.description());
+                recommend(comparison, settings, samples, recommended(scores), cache, screen);
+                weights.ifPresent(given -> screen.result(aboutFinalModel(given, scores)));
             } finally {
                 FolderTree.discard(images);
             }
         }
     }
 
-    private void show(RunReport report, String pictures, Screen screen) {
+    private static FloatTensor read(Path model, RunSettings run) {
+        try {
+            NetworkFile file = NetworkFile.read(model);
+            if (!file.run()
+                    .map(other -> other.dataset().equals(run.dataset())
+                            && other.classTable().equals(run.classTable()))
+                    .orElse(false)) {
+                throw new IllegalArgumentException("they are for other images or classes");
+            }
+            return SegmentationTraining.weightsIn(file, run);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CodedException(
+                    ErrorCode.WEIGHTS_INVALID,
+                    "The weights " + model + " cannot be used (" + FileErrors.reason(e)
+                            + "). Pass the final model of the run that made the data set.",
+                    e);
+        }
+    }
+
+    private KnownSplit knownSplit() {
+        return KnownSplit.find(state, synthetic);
+    }
+
+    private String notes(ExperimentSettings settings) {
+        return (weights.isPresent()
+                        ? "Here “both” starts from the final model, in place of the steps on the synthetic images. "
+                        : "")
+                + (knownSplit().covers(settings.data())
+                        ? "The patients have the split that is stored in "
+                                + knownSplit().state() + "."
+                        : UNKNOWN_SPLIT);
+    }
+
+    private void show(RunReport report, String pictures, String notes, Screen screen) {
         RunFolder folder = new RunFolder(out);
-        report.writeTo(folder, pictures + Html.note(SPLIT), "");
+        report.writeTo(folder, pictures + Html.note(notes), "");
         screen.stage("The report is " + folder.report());
         report.utility().markdown().lines().forEach(screen::note);
         screen.note(report.verdict());
-        screen.note(SPLIT);
+        screen.note(notes);
     }
 
-    /** The choice is fixed in advance, because a choice by the test patients would inflate the winner's score. */
+    /** Only a clear loss changes the choice, because a choice of the best on the test patients would inflate its score. */
+    static Kind recommended(List<UNetScore> scores) {
+        boolean loses = !scores.isEmpty()
+                && Utility.of(scores).sites().stream()
+                        .anyMatch(site -> site.ownPatients().prefersOwn());
+        return loses ? Kind.OWN : Kind.BOTH;
+    }
+
     private void recommend(
             Comparison comparison,
             ExperimentSettings settings,
             List<TrainingSample> samples,
+            Kind kind,
             ResultFolder results,
             Screen screen) {
         screen.stage("Saving the recommended U-Net");
         long total = settings.run().segmentation().steps();
         Path network = comparison.network(
-                new TrainingSet(Kind.BOTH, settings.sites()),
-                samples,
-                step -> screen.progress("steps", step, total, ""));
-        results.write(SegmentationTrainer.NETWORK_FILE, file -> Files.write(file, Files.readAllBytes(network)));
+                new TrainingSet(kind, settings.sites()), samples, step -> screen.progress("steps", step, total, ""));
+        results.write(ModelFiles.NETWORK, file -> Files.write(file, Files.readAllBytes(network)));
         screen.result(List.of(
-                "We recommend the U-Net “both”, which learnt from the synthetic images and then from yours.",
+                kind == Kind.OWN
+                        ? "We recommend the U-Net “own images”, because “both” is worse on your test patients."
+                        : "We recommend the U-Net “both”, which "
+                                + (weights.isPresent()
+                                        ? "started from the final model"
+                                        : "learnt from the synthetic images")
+                                + " and then learnt from your images.",
                 howScored(settings, network.getParent()),
                 "To segment new scans with it:",
                 "  " + RunsCommand.PROGRAM + " segment --predict DIR --weights " + RunOutcome.shown(out)
                         + " --out masks"));
+    }
+
+    private static List<String> aboutFinalModel(Path model, List<UNetScore> scores) {
+        boolean isBest = scores.stream()
+                .max(Comparator.comparingDouble(UNetScore::dice))
+                .filter(best -> best.trainedOn().equals(TrainingSet.FINAL))
+                .isPresent();
+        return List.of((isBest
+                        ? "The final model itself has the HIGHEST Dice on your test patients."
+                        : "The final model itself may suit scans that are unlike yours better.")
+                + " For it, give --weights " + RunOutcome.shown(model) + ".");
     }
 
     private static String howScored(ExperimentSettings settings, Path uNets) {
@@ -181,7 +261,7 @@ public final class EvaluateCommand implements Runnable {
         return settings.sites().size() > 1
                 ? "It has learnt from all your sites together, and has not been scored. The scored U-Nets are in "
                         + uNets + "."
-                : "This choice does not depend on your test patients. To learn from them too, without a score,"
+                : "To learn from your test patients too, without a score,"
                         + " give all cases the split train in manifest.csv. The other U-Nets are in " + uNets + ".";
     }
 
@@ -215,8 +295,11 @@ public final class EvaluateCommand implements Runnable {
                     "Folder " + out + " contains the report of another command. Choose another --out.");
         }
         RunSettings run = steps == null ? dataset.run() : dataset.run().with("segmentation.steps", steps);
-        DatasetFolder own = DatasetFolder.open(data).with(labels.mapping()).numberedAs(run.classTable());
+        DatasetFolder own = DatasetFolder.open(data, HeldOut.keeping(knownSplit()::of))
+                .with(labels.mapping())
+                .numberedAs(run.classTable());
         own.sites().forEach(Comparison::requireDisjointPatients);
+        own.sites().forEach(knownSplit()::requireUnseenTestCases);
         if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
             dataset.requireSameClasses(own);
         }

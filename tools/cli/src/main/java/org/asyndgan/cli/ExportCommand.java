@@ -24,6 +24,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFile;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.ModelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -69,7 +70,7 @@ public final class ExportCommand implements Runnable {
                     ErrorCode.EXPORT_NOT_WRITTEN,
                     out + " already exists. Choose another file with --out, or add --overwrite to replace it.");
         }
-        Path uNet = state.resolve(SegmentationTrainer.NETWORK_FILE);
+        Path uNet = state.resolve(ModelFiles.NETWORK);
         try {
             if (Files.exists(uNet)) {
                 requireNoAverage("segmentation trainer");

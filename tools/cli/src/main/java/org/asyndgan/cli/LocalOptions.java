@@ -44,7 +44,7 @@ final class LocalOptions {
     @Option(names = "--resume", description = "Resumes an interrupted run with its original settings.")
     boolean resume;
 
-    @Option(names = "--no-baselines", description = "Trains only the U-Net on synthetic images alone.")
+    @Option(names = "--no-baselines", description = "Leaves the U-Nets on real images out of the report.")
     boolean noBaselines;
 
     @Option(

@@ -17,7 +17,7 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SampleAugmentation;
+import org.asyndgan.unet.SampleAugmentation;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;

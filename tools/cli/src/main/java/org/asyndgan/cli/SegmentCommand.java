@@ -7,7 +7,6 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.TrainerReport;
-import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.segmentation.prediction.Prediction;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "segment",
         description = {
-            "Trains a U-Net on a run's synthetic data set, and writes both to its state folder. With --test it"
+            "Trains a U-Net on a run's synthetic data set, and writes both to its state folder. The sites then validate and fine-tune it. With --test it"
                     + " also scores the U-Net on real images, in report.html.",
             "With --predict it segments new images with a trained network instead."
         },
@@ -49,7 +48,7 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(
             names = "--weights",
             paramLabel = "PATH",
-            description = "For --predict: the folder of a run or of an evaluation, or network.safetensors.")
+            description = "For --predict: the folder of a run, an evaluation or a site's model, or a safetensors file.")
     private Path weights;
 
     @Option(names = "--out", paramLabel = "DIR", description = "For --predict: folder for the masks.")
@@ -92,7 +91,7 @@ public final class SegmentCommand implements Callable<Integer> {
     }
 
     private int predict() {
-        Path network = RunFolder.find(weights, WorkerCommands.SEGMENTER, SegmentationTrainer.NETWORK_FILE);
+        Path network = RunFolder.findModel(weights);
         try (Screen screen = Screen.open()) {
             screen.stage("Segmenting " + predict + " with " + network + " on " + Engine.describe());
             var outcome = new Prediction(predict, network, out, overwrite, scale)

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
         name = "site",
         description = {
             "Trains one site's discriminator on its local images, which never leave the site.",
-            "The site sends only its masks, and the gradients and losses for synthetic images.",
+            "The site sends its masks, its answers to synthetic images, and Dice scores. It sends weights only with --send-weights.",
             "It joins one run at a time, if the run meets its policy and is approved; see `asyndgan runs`.",
             "--run-file describes the run for --dry-run; otherwise the site declines runs that differ from it."
         },
@@ -26,7 +26,17 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan site --kit kits/mercy --data /data/mercy --run-file run.json --dry-run review",
             "  ./asyndgan site --kit kits/mercy --data /data/mercy"
         })
-@MainOptions({"--kit", "--data", "--dry-run", "--run-file", "--label-map", "--accept", "--allow", "--withhold-body"})
+@MainOptions({
+    "--kit",
+    "--data",
+    "--dry-run",
+    "--run-file",
+    "--label-map",
+    "--accept",
+    "--allow",
+    "--withhold-body",
+    "--send-weights"
+})
 public final class SiteCommand implements Callable<Integer> {
 
     @Spec

@@ -24,7 +24,7 @@ import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.SettingsFile;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.setting.WorkerProperties;
-import org.asyndgan.segmentation.algorithm.SampleAugmentation;
+import org.asyndgan.unet.SampleAugmentation;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;

@@ -52,27 +52,29 @@ class ApprovalIT {
     private static final SiteId APPROVES = new SiteId("mercy");
     private static final SiteId DECLINES = new SiteId("st-mary");
     private static final SiteId FORBIDS = new SiteId("trinity");
-    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
-            "name",
-            "pilot",
-            "mode",
-            "SYNC",
-            "steps",
-            3,
-            "image.size",
-            32,
-            "draft.unchecked",
-            true,
-            "draft.width",
-            4,
-            "generator.width",
-            4,
-            "generator.samples",
-            4,
-            "generator.blocks",
-            1,
-            "discriminator.width",
-            4));
+    private static final RunSettings RUN = RunSettings.DEFAULT
+            .with("segmentation.rounds", 0)
+            .with(Map.of(
+                    "name",
+                    "pilot",
+                    "mode",
+                    "SYNC",
+                    "steps",
+                    3,
+                    "image.size",
+                    32,
+                    "draft.unchecked",
+                    true,
+                    "draft.width",
+                    4,
+                    "generator.width",
+                    4,
+                    "generator.samples",
+                    4,
+                    "generator.blocks",
+                    1,
+                    "discriminator.width",
+                    4));
 
     private LinkSettings link;
     private CompletableFuture<Integer> generator;

@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.report.TestSamples;
 import org.asyndgan.discriminator.worker.SitePurge;
@@ -20,8 +23,16 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.ConfusionMatrix;
+import org.asyndgan.unet.dice.PatientScore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EvaluateCommandTest {
 
@@ -39,6 +50,42 @@ class EvaluateCommandTest {
 
     @TempDir
     private Path root;
+
+    @ParameterizedTest
+    @CsvSource({"9, 70, OWN", "9, 79, OWN", "9, 80, BOTH", "2, 70, OWN", "2, 79, BOTH", "2, 90, BOTH"})
+    void recommendsTheOwnUNetOnlyIfBothIsClearlyWorseThanItsDiceOf80(
+            int patients, int percent, TrainingSet.Kind expected) {
+        List<UNetScore> scores =
+                List.of(score(TrainingSet.Kind.OWN, patients, 80), score(TrainingSet.Kind.BOTH, patients, percent));
+
+        assertThat(EvaluateCommand.recommended(scores)).isEqualTo(expected);
+    }
+
+    private static UNetScore score(TrainingSet.Kind kind, int patients, int percent) {
+        var pixels = new ConfusionMatrix(percent, 100 - percent, 100 - percent, 100 - percent);
+        var patient = new PatientScore(Map.of("liver", new PatientScore.Result(pixels, 1)), 1);
+        return UNetScore.of(
+                new TrainingSet(kind, List.of("mercy")), 1, Map.of("mercy", Collections.nCopies(patients, patient)));
+    }
+
+    @Test
+    void startsFromAFinalModelAndScoresIt() throws IOException {
+        TinyTraining.in(root);
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        FloatTensor weights = SegmentationTraining.initialWeights(RUN.with("seed", 9));
+        try (var model = SegmentationTraining.finished(RUN, weights, dataset.samples())) {
+            model.file(Map.of()).writeTo(root.resolve("model/final.safetensors"));
+        }
+
+        TinyTraining.succeed(
+                Stream.concat(Stream.of(evaluate(dataset)), Stream.of("--weights=" + root.resolve("model")))
+                        .toArray(String[]::new));
+
+        NetworkFile both = NetworkFile.read(root.resolve("out/results/unets/asyndgan+real-mercy-seed1.safetensors"));
+        assertThat(SegmentationTraining.weightsIn(both, RUN).plus(-1, weights).norm())
+                .isStrictlyBetween(0.0, weights.norm() / 10);
+        assertThat(root.resolve("out/utility.csv")).content().contains("final");
+    }
 
     @Test
     void givesThreeRowsAndDoesNotReuseThemForAnotherDataSet() throws IOException {
@@ -61,7 +108,7 @@ class EvaluateCommandTest {
                                 "alt=\"real\"",
                                 "alt=\"synthetic\"",
                                 "no copy was found",
-                                "held out during the run",
+                                "No split of these cases is stored",
                                 "Dice on own patients"))
                 .doesNotContain("Dice on other sites", "helps");
         assertThat(root.resolve("out/results/image-cache")).doesNotExist();
@@ -94,6 +141,7 @@ class EvaluateCommandTest {
 
         assertThat(error).contains("2 of them are near copies");
         assertThat(root.resolve("out/report.html")).exists();
+        assertThat(root.resolve("out/results/network.safetensors")).doesNotExist();
         assertThat(root.resolve("out/results/copies").toFile().list())
                 .containsOnly("image-1.png", "image-2.png", "real-images.json");
         assertThat(root.resolve("out/results/copies/real-images.json"))

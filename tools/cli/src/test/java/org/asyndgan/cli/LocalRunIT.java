@@ -1,6 +1,7 @@
 package org.asyndgan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,10 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
@@ -39,6 +44,19 @@ class LocalRunIT {
         tiny = TinyTraining.in(folder);
         tiny.train("first", "--mode=sync", "--compare-sites");
         first = RunFolder.existing(tiny.runs(), "first");
+    }
+
+    @Test
+    void anEvaluationRefusesToTestOnACaseThatTheRunHasTrainedOn() {
+        SiteFolder site =
+                DatasetFolder.open(first.data().resolve("north")).sites().get(0);
+        SiteFolder allTested = site.withCases(
+                site.cases().stream().map(files -> files.with(Split.TEST)).toList());
+        KnownSplit known = KnownSplit.find(
+                Optional.empty(), SyntheticFolder.of(first.path()).path());
+
+        known.requireUnseenTestCases(site);
+        assertThatThrownBy(() -> known.requireUnseenTestCases(allTested)).hasMessageContaining("ADG-620");
     }
 
     @Test
@@ -152,7 +170,7 @@ class LocalRunIT {
             TinyTraining.succeed(segment);
 
             JsonNode scores = scoresIn(state);
-            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("asyndgan");
+            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("asyndgan", "final");
             assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(6);
             assertThat(Files.readString(state.resolve("report.html")))
                     .contains(">synthetic<")

@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/** base ← nn, imaging ← protocol ← kafka ← runtime ← the three workers and the live page ← cli. */
+/** base ← nn, imaging ← protocol ← kafka ← runtime ← unet ← the three workers and the live page ← cli. */
 @AnalyzeClasses(packages = "org.asyndgan", importOptions = ImportOption.DoNotIncludeTests.class)
 class ModuleDirectionsTest {
 
@@ -48,6 +48,16 @@ class ModuleDirectionsTest {
 
     @ArchTest
     static final ArchRule segmentation = algorithmOf("segmentation");
+
+    @ArchTest
+    static final ArchRule uNet = knowsOnly(
+                    "unet",
+                    JACKSON,
+                    "org.asyndgan.nn..",
+                    "org.asyndgan.imaging..",
+                    "org.asyndgan.protocol",
+                    "org.asyndgan.runtime.checkpoint")
+            .because("the algorithms of the trainer and the sites depend on it");
 
     @ArchTest
     static final ArchRule secret = knowsOnly("discriminator.algorithm.secret", "org.asyndgan.protocol")
@@ -126,6 +136,7 @@ class ModuleDirectionsTest {
                         "org.asyndgan.nn..",
                         "org.asyndgan.imaging..",
                         "org.asyndgan.protocol..",
+                        "org.asyndgan.unet..",
                         "org.asyndgan.runtime.checkpoint")
                 .because("the algorithm must run and be tested without Kafka, Avro or Micronaut");
     }

@@ -44,7 +44,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScorer;
+import org.asyndgan.unet.dice.SegmentationScorer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

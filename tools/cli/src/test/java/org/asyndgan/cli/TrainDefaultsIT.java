@@ -34,6 +34,7 @@ class TrainDefaultsIT {
                 "--draft-steps=2",
                 "--generator-samples=3",
                 "--segmentation-steps=2",
+                "--segmentation-rounds=1",
                 "--draft-unchecked",
                 "--draft-site-steps=2",
                 "--no-live",
@@ -67,6 +68,7 @@ class TrainDefaultsIT {
         assertThat(String.join("\n", ending))
                 .containsSubsequence(
                         "synthetic images only",
+                        "the final model",
                         "all real images",
                         dataset.toString(),
                         run.report().toString(),

@@ -54,6 +54,8 @@ final class AccessRules {
         own(TopicKind.MASKS, site, READ, WRITE);
         own(TopicKind.SYNTHETIC, site, READ);
         own(TopicKind.GRADIENTS, site, READ, WRITE);
+        own(TopicKind.NETWORKS, site, READ);
+        own(TopicKind.REPLIES, site, READ, WRITE);
         own(TopicKind.EVENTS, site, WRITE);
         own(TopicKind.DEAD, site, WRITE);
     }
@@ -75,7 +77,11 @@ final class AccessRules {
     }
 
     private void segmenter() {
+        single(TopicKind.REVOKED, READ);
+        all(TopicKind.JOURNAL, READ);
         all(TopicKind.SAMPLES, READ);
+        all(TopicKind.NETWORKS, READ, WRITE);
+        all(TopicKind.REPLIES, READ);
         own(TopicKind.EVENTS, Topics.CENTRE, WRITE);
     }
 

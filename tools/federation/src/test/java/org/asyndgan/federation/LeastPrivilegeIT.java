@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.StringReader;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,7 +16,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -65,9 +60,6 @@ import org.asyndgan.kafka.link.SiteErasure;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.TopicProvisioner;
-import org.asyndgan.localstack.LocalBroker;
-import org.asyndgan.localstack.LocalRegistry;
-import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
@@ -100,67 +92,33 @@ class LeastPrivilegeIT {
     private static final RunSettings SECOND = RUN.with("name", "second").with("image.size", 32);
     private static final Topics TOPICS = new Topics("f", RUN);
     private static final List<Topic<?>> CENTRAL = TOPICS.all(List.of());
-    private static final Duration LIFE = Duration.ofDays(2);
 
     @TempDir
     static Path folder;
 
     static Federation federation;
-    static LocalBroker broker;
-    static String adminServers;
-    static LocalRegistry registry;
-    static RegistryProxy registryProxy;
+    static SecuredStack stack;
     static LinkSettings operator;
 
     @BeforeAll
     static void startsASecuredFederationWithTwoRuns() throws IOException {
-        // The broker needs its key before it starts, and the kits its address once it has.
-        Path out = folder.resolve("federation");
-        make(out, "127.0.0.1:1", "127.0.0.1:1", "https://127.0.0.1:1");
-        Path kit = out.resolve("broker");
-        var secured = new Properties();
-        secured.load(new StringReader(Files.readString(kit.resolve("broker.properties"))));
-        List.of("ssl.keystore.location", "ssl.truststore.location")
-                .forEach(store -> secured.put(
-                        store,
-                        kit.resolve(secured.getProperty(store)).toAbsolutePath().toString()));
-        try (var socket = new ServerSocket(0)) {
-            adminServers = "127.0.0.1:" + socket.getLocalPort();
-        }
-        broker = new LocalBroker(folder.resolve("broker"), settings -> {
-            settings.putAll(secured);
-            List.of("listeners", "advertised.listeners")
-                    .forEach(name -> settings.put(
-                            name, settings.getProperty(name).replace("CLIENT", "SITES") + ",ADMIN://" + adminServers));
-        });
-        broker.start();
-        registry = LocalStack.prepare(folder).registry();
-        registry.start();
-        registryProxy = new RegistryProxy(
-                out.resolve("registry-proxy"),
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                registry.url());
-        federation = make(out, broker.bootstrapServers(), adminServers, proxyUrl());
+        stack = new SecuredStack(folder, SITES);
+        federation = stack.federation;
         operator = link("operator");
-        federation.provision(operator);
         RunAdmin.open(link("generator"), RUN, SITES);
         RunAdmin.open(link("generator"), SECOND, SITES);
     }
 
     @AfterAll
     static void stops() {
-        registryProxy.close();
-        registry.close();
-        broker.close();
+        stack.close();
     }
 
-    private static Federation make(Path out, String brokers, String adminBrokers, String registryUrl) {
-        return new Federation(
-                out, new FederationAddresses("f", brokers, adminBrokers, registryUrl, List.of()), SITES, LIFE);
-    }
-
-    private static String proxyUrl() {
-        return "https://127.0.0.1:" + registryProxy.port();
+    @Test
+    void onlyTheTrainerReadsWeightsAndItReadsNoMasks() {
+        assertRefusedToRead("generator", TOPICS.replies(MERCY));
+        assertRefusedToRead("segmenter", TOPICS.masks(MERCY));
+        assertRefusedToWrite("segmenter", List.of(TOPICS.replies(MERCY), TOPICS.journal(), Topics.revoked("f")));
     }
 
     @Test
@@ -209,6 +167,8 @@ class LeastPrivilegeIT {
                     TOPICS.masks(site),
                     TOPICS.synthetic(site),
                     TOPICS.gradients(site),
+                    TOPICS.networks(site),
+                    TOPICS.replies(site),
                     TOPICS.dead(site))) {
                 assertRefusedToRead("live", topic);
             }
@@ -228,9 +188,9 @@ class LeastPrivilegeIT {
     }
 
     @Test
-    void provisioningTakesAwayAllButTheTenRightsOfASite() throws Exception {
+    void provisioningTakesAwayAllButTheThirteenRightsOfASite() throws Exception {
         Map<String, Object> client = new HashMap<>(operator.broker().client());
-        client.put("bootstrap.servers", adminServers);
+        client.put("bootstrap.servers", stack.adminServers);
         var rights = AccessRules.of(Kit.read(federation.kit("mercy-2")));
         var ofOther = BrokerUsers.rightsOf("f.mercy-2");
         try (Admin admin = Admin.create(client)) {
@@ -241,11 +201,11 @@ class LeastPrivilegeIT {
                                     "User:f.mercy-2", "*", AclOperation.WRITE, AclPermissionType.ALLOW))))
                     .all()
                     .get();
-            awaitRights(admin, ofOther, 11);
+            awaitRights(admin, ofOther, 14);
 
             federation.provision(operator);
 
-            awaitRights(admin, ofOther, 10);
+            awaitRights(admin, ofOther, 13);
             assertThat(admin.describeAcls(ofOther).values().get()).containsExactlyInAnyOrderElementsOf(rights);
         }
     }
@@ -339,7 +299,7 @@ class LeastPrivilegeIT {
 
         @Test
         void writeWhatTheGeneratorWrites() {
-            assertRefusedToWrite("mercy", List.of(TOPICS.synthetic(MERCY)));
+            assertRefusedToWrite("mercy", List.of(TOPICS.synthetic(MERCY), TOPICS.networks(MERCY)));
             assertRefusedToWrite("mercy", CENTRAL);
         }
 
@@ -347,7 +307,7 @@ class LeastPrivilegeIT {
         void seeThatOtherSitesHaveTopics() throws Exception {
             try (Admin admin = Admin.create(client("mercy"))) {
                 assertThat(admin.listTopics().names().get())
-                        .hasSize(1 + 2 * 6)
+                        .hasSize(1 + 2 * 8)
                         .allMatch(name -> name.equals("f.runs") || name.contains(".mercy."));
             }
         }
@@ -424,14 +384,17 @@ class LeastPrivilegeIT {
                             "PUT", "/config/org.asyndgan.schemas.MaskMessage",
                             "DELETE", "/subjects/org.asyndgan.schemas.MaskMessage")
                     .entrySet()) {
-                assertThat(RegistryCalls.status(federation.kit("mercy"), deed.getKey(), proxyUrl() + deed.getValue()))
+                assertThat(RegistryCalls.status(
+                                federation.kit("mercy"), deed.getKey(), stack.proxyUrl() + deed.getValue()))
                         .as("%s %s", deed.getKey(), deed.getValue())
                         .isEqualTo(403);
             }
             assertThat(RegistryCalls.status(
-                            federation.kit("mercy"), "POST", proxyUrl() + "/subjects/x%2Fversions?normalize=true"))
+                            federation.kit("mercy"),
+                            "POST",
+                            stack.proxyUrl() + "/subjects/x%2Fversions?normalize=true"))
                     .isEqualTo(403);
-            assertThat(RegistryCalls.status(federation.kit("mercy"), "GET", proxyUrl() + "/subjects"))
+            assertThat(RegistryCalls.status(federation.kit("mercy"), "GET", stack.proxyUrl() + "/subjects"))
                     .isEqualTo(200);
             try (SchemaRegistry readable = new SchemaRegistry(link("mercy").registry())) {
                 // A schema id that a site makes up must not end the reader behind the proxy.
@@ -469,7 +432,11 @@ class LeastPrivilegeIT {
             Secrets.write(
                     identity,
                     other.issue(
-                            "operator", List.of(), LIFE, InstantSource.system().instant(), "forged"));
+                            "operator",
+                            List.of(),
+                            SecuredStack.LIFE,
+                            InstantSource.system().instant(),
+                            "forged"));
             Map<String, Object> client = client("mercy");
             client.put("ssl.keystore.location", identity.toString());
             client.put("ssl.keystore.password", "forged");
@@ -481,7 +448,7 @@ class LeastPrivilegeIT {
         @Test
         void useItsCertificateAloneAtTheOperatorsListener() throws Exception {
             Map<String, Object> client = client("mercy");
-            client.put("bootstrap.servers", adminServers);
+            client.put("bootstrap.servers", stack.adminServers);
             client.put("security.protocol", "SSL");
             client.remove("sasl.jaas.config");
             client.remove("sasl.mechanism");
@@ -506,7 +473,7 @@ class LeastPrivilegeIT {
             assertThatThrownBy(() -> site.answer(answer, 2)).hasMessageEndingWith("(ADG-108)");
         }
         assertNotAuthenticated(SaslAuthenticationException.class, client("charite"));
-        assertThat(RegistryCalls.status(federation.kit("charite"), "GET", proxyUrl() + "/subjects"))
+        assertThat(RegistryCalls.status(federation.kit("charite"), "GET", stack.proxyUrl() + "/subjects"))
                 .isEqualTo(403);
         assertThat(isRevoked(RUN)).isTrue();
         assertThat(isRevoked(SECOND)).isTrue();
@@ -541,7 +508,12 @@ class LeastPrivilegeIT {
         Authority authority = Authority.read(ours.resolve("certificate.pem"), ours.resolve("key.pem"));
         Secrets.write(
                 federation.kit("segmenter").resolve(Kit.IDENTITY),
-                authority.issue(kit.user(), List.of(), LIFE, Instant.parse("2020-12-20T12:00:00Z"), kit.keyPassword()));
+                authority.issue(
+                        kit.user(),
+                        List.of(),
+                        SecuredStack.LIFE,
+                        Instant.parse("2020-12-20T12:00:00Z"),
+                        kit.keyPassword()));
         try (var topics = new TopicProvisioner(kit.broker())) {
             assertThatThrownBy(topics::existing).hasMessageContainingAll("expired on 22 December 2020", "(ADG-110)");
         } finally {
@@ -615,14 +587,13 @@ class LeastPrivilegeIT {
 
     private static Map<String, Object> client(String party) {
         Map<String, Object> client = new HashMap<>(link(party).broker().client());
-        client.put("bootstrap.servers", broker.bootstrapServers());
+        client.put("bootstrap.servers", stack.broker.bootstrapServers());
         client.put("enable.metrics.push", false);
         return client;
     }
 
     private static LinkSettings link(String party) {
-        Kit kit = Kit.read(federation.kit(party));
-        return new LinkSettings(kit.federation(), kit.broker(), kit.registry());
+        return stack.link(party);
     }
 
     private static SiteManifest manifest(SiteId site) {

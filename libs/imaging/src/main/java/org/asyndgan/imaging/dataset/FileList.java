@@ -59,8 +59,8 @@ public final class FileList {
      * @param cache remembers the checksums, so that an unchanged file is read only once
      * @throws DatasetException as {@link SiteFolder#open}, or ADG-206 if a file cannot be read
      */
-    public static FileList of(Path folder, CaseCache cache) {
-        SiteFolder site = SiteFolder.open(folder);
+    public static FileList of(Path folder, CaseCache cache, HeldOut heldOut) {
+        SiteFolder site = SiteFolder.open(folder, heldOut);
         Map<String, String> rows = SiteFolder.manifestRows(folder);
         List<Case> cases = new ArrayList<>();
         for (CaseFiles files : site.cases()) {

@@ -3,36 +3,80 @@ package org.asyndgan.imaging.dataset;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.asyndgan.base.Sha256;
 
 /** Selects the test cases if neither a manifest nor nnU-Net's test folders define the split. */
-public enum HeldOut {
+public final class HeldOut {
+
     /**
      * Holds out a fifth of the patients, rounded, chosen by a hash of their ids, or of the file name if there is no id.
      *
      * <p>Of several patients, at least one is held out. Each added patient can move one other between training and test,
-     * and a new picture can also move its {@link NearDuplicates}.
+     * which {@link #keeping} prevents.
      */
-    FIFTH,
+    public static final HeldOut FIFTH = keeping(site -> Map.of());
+
     /** Holds out all cases, so the whole folder is a test set. */
-    ALL;
+    public static final HeldOut ALL = new HeldOut(/* isAll= */ true, site -> Map.of());
 
     private static final double SHARE = 0.2;
 
+    private final boolean isAll;
+    private final Function<String, Map<String, Split>> earlier;
+
+    private HeldOut(boolean isAll, Function<String, Map<String, Split>> earlier) {
+        this.isAll = isAll;
+        this.earlier = earlier;
+    }
+
+    /**
+     * Like {@link #FIFTH}, but known patients keep their split, and only new ones make up the fifth.
+     *
+     * @param earlier gives the split of each known case of a site, by their names
+     */
+    public static HeldOut keeping(Function<String, Map<String, Split>> earlier) {
+        return new HeldOut(/* isAll= */ false, earlier);
+    }
+
+    /** Returns the test groups among a site's cases. A group with any case that was trained on is never tested. */
+    Set<String> ofSite(String site, List<CaseFiles> cases) {
+        Map<String, Split> known = earlier.apply(site);
+        Map<String, Boolean> isTested = new HashMap<>();
+        cases.stream()
+                .filter(files -> known.containsKey(files.name()))
+                .forEach(files ->
+                        isTested.merge(files.group(), known.get(files.name()) == Split.TEST, Boolean::logicalAnd));
+        return select(cases.stream().map(CaseFiles::group).toList(), "", isTested);
+    }
+
     /** Returns the test groups among these patients or cases. {@code purpose} selects an independent hash. */
     Set<String> of(Collection<String> groups, String purpose) {
+        return select(groups, purpose, Map.of());
+    }
+
+    private Set<String> select(Collection<String> groups, String purpose, Map<String, Boolean> isTested) {
         List<String> ranked = groups.stream()
                 .distinct()
                 .map(group -> Map.entry(group, rank(purpose + group)))
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .toList();
-        long selected = Math.round(SHARE * ranked.size());
-        long count = this == ALL ? ranked.size() : Math.min(Math.max(1, selected), ranked.size() - 1L);
-        return Set.copyOf(ranked.subList(0, (int) Math.max(0, count)));
+        long count =
+                isAll ? ranked.size() : Math.min(Math.max(1, Math.round(SHARE * ranked.size())), ranked.size() - 1L);
+        Set<String> tested =
+                isTested.keySet().stream().filter(isTested::get).collect(Collectors.toCollection(HashSet::new));
+        ranked.stream()
+                .filter(group -> !isTested.containsKey(group))
+                .limit(Math.max(0, count - tested.size()))
+                .forEach(tested::add);
+        return tested;
     }
 
     /** A number in [0, 1) that depends only on the text. */

@@ -46,7 +46,8 @@ public record SiteFolder(
         return open(folder, HeldOut.FIFTH);
     }
 
-    static SiteFolder open(Path folder, HeldOut heldOut) {
+    /** Like {@link #open(Path)}; {@code heldOut} selects the test cases if the folder does not. */
+    public static SiteFolder open(Path folder, HeldOut heldOut) {
         DatasetFolder.requireFolder(folder);
         Path called = folder.toAbsolutePath().normalize().getFileName();
         if (called == null) {

@@ -63,12 +63,9 @@ final class SiteScanner {
         }
         List<CaseFiles> found = NearDuplicates.grouped(PatientGroups.byDicomId(
                 manifest.isPresent() ? PatientGroups.byName(listed(called, manifest.get())) : paired()));
-        Set<String> tested = heldOut.of(
-                found.stream()
-                        .filter(files -> files.split() == null)
-                        .map(CaseFiles::group)
-                        .toList(),
-                "");
+        Set<String> tested = heldOut.ofSite(
+                NnUnet.site(folder, called),
+                found.stream().filter(files -> files.split() == null).toList());
         List<CaseFiles> cases = found.stream()
                 .map(files -> files.split() != null
                         ? files

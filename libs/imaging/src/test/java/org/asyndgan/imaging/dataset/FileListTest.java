@@ -30,7 +30,7 @@ class FileListTest {
         write("manifest.csv", ROWS);
         write("dataset.json", "{\"channel_names\": {\"0\": \"CT\"}, \"numTraining\": 2}");
         var cache = new CaseCache(root.resolve("cache"));
-        list = FileList.fromJson(FileList.of(site, cache).toJson(), site, cache);
+        list = FileList.fromJson(FileList.of(site, cache, HeldOut.FIFTH).toJson(), site, cache);
     }
 
     @Test

@@ -43,7 +43,7 @@ class NearDuplicatesTest {
         SiteDataset loaded = SiteDataset.load(opened, summary.classes(), DatasetSettings.resized(SIDE, Modality.GREY));
         assertThat(loaded.imagesByPatient()).hasSize(trainingPatients);
         assertThat(loaded.patients()).as("a guess is not a patient id").isEmpty();
-        assertThat(FileList.of(site, new CaseCache(site.resolve("cache")))
+        assertThat(FileList.of(site, new CaseCache(site.resolve("cache")), HeldOut.FIFTH)
                         .open(site.resolve("links"))
                         .cases())
                 .isEqualTo(opened.cases());

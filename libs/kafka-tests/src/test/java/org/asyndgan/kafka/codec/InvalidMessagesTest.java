@@ -21,17 +21,21 @@ import org.asyndgan.schemas.LabelsField;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.MaskUseField;
+import org.asyndgan.schemas.NetworkMessage;
 import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.PatientCountField;
 import org.asyndgan.schemas.PublishedField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
+import org.asyndgan.schemas.ReplyMessage;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
 import org.asyndgan.schemas.ShareField;
+import org.asyndgan.schemas.SiteScoreField;
 import org.asyndgan.schemas.SiteStatusField;
 import org.asyndgan.schemas.SliceField;
 import org.asyndgan.schemas.TensorField;
+import org.asyndgan.schemas.UpdateField;
 import org.asyndgan.schemas.VersionField;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +44,29 @@ class InvalidMessagesTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
     private static final Topics TOPICS = new Topics("f", RunSettings.DEFAULT.with("image.size", 16));
+
+    @Test
+    void networksAndReplies() {
+        int bytes = Float.BYTES * TOPICS.run().uNet().parameterCount();
+        var network =
+                new Sample(TOPICS.networks(MERCY), new NetworkMessage(6, 0, false, 0, ByteBuffer.allocate(bytes)));
+        var reply = new Sample(
+                TOPICS.replies(MERCY),
+                new ReplyMessage(
+                        1,
+                        0,
+                        -1L,
+                        new SiteScoreField(0.5, 0.5, false, List.of()),
+                        new UpdateField(9, ByteBuffer.allocate(bytes))));
+
+        network.refuses("round", 7, "no round 7");
+        network.refuses("weights", ByteBuffer.allocate(bytes + 4), "bytes, not " + bytes);
+        network.refuses("weights", ByteBuffer.allocate(bytes).putInt(8, -1), "not finite");
+        reply.refuses("round", -1, "no round -1");
+        reply.refuses("score.dice", Double.NaN, "must be in [0, 1]");
+        reply.refuses("update.patients", 0, "at least 1");
+        reply.refuses("update.weights", ByteBuffer.allocate(4), "have 4 bytes");
+    }
 
     @Test
     void masks() {
@@ -192,7 +219,7 @@ class InvalidMessagesTest {
     void eventsOfASite() {
         var event = new Sample(
                 TOPICS.events(MERCY),
-                new EventMessage("site/mercy", Instant.EPOCH, 0L, "started", new SiteStatusField(0L, false)));
+                new EventMessage("site/mercy", Instant.EPOCH, 0L, "started", new SiteStatusField(0L, false), null));
 
         for (String source : List.of("generator", "site/st-mary", "site/mercy2")) {
             event.refuses("source", source, "site mercy writes as " + source);

@@ -54,6 +54,8 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.Rejection;
+import org.asyndgan.protocol.RoundNetwork;
+import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
@@ -64,6 +66,7 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SiteReport;
+import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SlicePosition;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -106,6 +109,27 @@ class RoundTripIT {
     @Property(tries = 20)
     void runs(@ForAll("counts") long seed, @ForAll boolean finished) {
         assertRoundTrips(Topics.runs("f"), new RunStatus(topics.run().with("seed", seed), finished));
+    }
+
+    @Property(tries = 2)
+    void rounds(@ForAll boolean flag) {
+        FloatTensor weights =
+                FloatTensor.generate(Math::sin, topics.run().uNet().parameterCount());
+
+        assertRoundTrips(topics.networks(MERCY), new RoundNetwork(3, 1, flag, 4, weights));
+        assertRoundTrips(topics.replies(MERCY), RoundReply.empty(2, 1));
+        assertRoundTrips(
+                topics.replies(MERCY),
+                new RoundReply(
+                        3,
+                        1,
+                        Optional.of(new SiteScore(
+                                0.5,
+                                0.75,
+                                flag,
+                                List.of(topics.run().classTable().name(2)))),
+                        Optional.of(new RoundReply.Update(9, weights)),
+                        7));
     }
 
     @Property(tries = 100)
@@ -219,7 +243,8 @@ class RoundTripIT {
                 new Published(1, 2),
                 new Trained(number, value, 0.1),
                 new Validated(number, value),
-                new Scored(List.of(new Score(word, 3, 0.1, 0.2, 0.3, value))));
+                new Scored(List.of(new Score(word, 3, 0.1, 0.2, 0.3, value))),
+                new EventData.Round(2, List.of(MERCY), List.of(word), List.of("a warning")));
 
         assertThat(all).hasSameSizeAs(EventData.class.getPermittedSubclasses());
         for (EventData data : all) {

@@ -29,6 +29,8 @@ class TopicsTest {
                         "f.masks.st_mary.r-1",
                         "f.synthetic.st_mary.r-1",
                         "f.gradients.st_mary.r-1",
+                        "f.networks.st_mary.r-1",
+                        "f.replies.st_mary.r-1",
                         "f.events.st_mary.r-1",
                         "f.dead.st_mary.r-1");
     }

@@ -11,6 +11,7 @@ import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
+import org.asyndgan.protocol.EventData.Round;
 import org.asyndgan.protocol.EventData.Score;
 import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Shares;
@@ -32,6 +33,7 @@ import org.asyndgan.schemas.EventMessage;
 import org.asyndgan.schemas.MasksMadeField;
 import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.PublishedField;
+import org.asyndgan.schemas.RoundField;
 import org.asyndgan.schemas.ScoreField;
 import org.asyndgan.schemas.ScoredField;
 import org.asyndgan.schemas.SharesField;
@@ -51,7 +53,9 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
 
     @Override
     public EventMessage encode(RunEvent event) {
-        return new EventMessage(event.source(), event.at(), event.step(), line(event.text()), fieldOf(event.data()));
+        RoundField round = event.data() instanceof Round now ? encodeRound(now) : null;
+        return new EventMessage(
+                event.source(), event.at(), event.step(), line(event.text()), fieldOf(event.data()), round);
     }
 
     @Override
@@ -60,7 +64,8 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
         writer.ifPresent(
                 site -> Fields.require(source.equals(RunEvent.sourceOf(site)), "site %s writes as %s", site, source));
         long step = Fields.atLeast(0, "step", message.getStep());
-        return new RunEvent(source, message.getAt(), step, line(message.getText()), dataOf(message.getData()));
+        EventData data = message.getRound() == null ? dataOf(message.getData()) : decodeRound(message.getRound());
+        return new RunEvent(source, message.getAt(), step, line(message.getText()), data);
     }
 
     @Override
@@ -135,6 +140,22 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
                     scored.getScores().stream().map(EventCodec::decodeScore).toList());
         }
         return EventData.NONE;
+    }
+
+    private static RoundField encodeRound(Round round) {
+        return new RoundField(
+                round.round(),
+                round.awaited().stream().map(SiteId::slug).toList(),
+                lines(round.results()),
+                lines(round.warnings()));
+    }
+
+    private static Round decodeRound(RoundField round) {
+        return new Round(
+                round.getRound(),
+                round.getAwaited().stream().map(EventCodec::site).toList(),
+                lines(round.getResults()),
+                lines(round.getWarnings()));
     }
 
     private static SiteStepField encodeStep(SiteStep step) {

@@ -9,7 +9,9 @@ import org.asyndgan.schemas.FoldMessage;
 import org.asyndgan.schemas.GradientMessage;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.MaskMessage;
+import org.asyndgan.schemas.NetworkMessage;
 import org.asyndgan.schemas.PreviewMessage;
+import org.asyndgan.schemas.ReplyMessage;
 import org.asyndgan.schemas.RevocationMessage;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
@@ -18,7 +20,7 @@ import org.asyndgan.schemas.SampleMessage;
 public enum TopicKind {
     /** Generator to all: the settings of each run, and whether it has finished. */
     RUNS(RunMessage.getClassSchema(), Retention.LATEST),
-    /** Operator to generator: revoked sites. */
+    /** Operator to generator and trainer: revoked sites. */
     REVOKED(RevocationMessage.getClassSchema(), Retention.LATEST),
     /** Site to generator: manifests with the site's participation state. */
     SITES(ManifestMessage.getClassSchema(), Retention.LATEST),
@@ -28,10 +30,14 @@ public enum TopicKind {
     SYNTHETIC(BatchMessage.getClassSchema(), Retention.RECENT),
     /** Site to generator: gradients and refusals. */
     GRADIENTS(GradientMessage.getClassSchema(), Retention.RECENT),
-    /** Generator to itself, the live page and auditors: the decisions of each step. */
+    /** Generator to itself, the trainer, the live page and auditors: the decisions of each step. */
     JOURNAL(FoldMessage.getClassSchema(), Retention.ALL),
     /** Generator to trainer: the synthetic data set. */
     SAMPLES(SampleMessage.getClassSchema(), Retention.ALL),
+    /** Trainer to site: the U-Net of each round. */
+    NETWORKS(NetworkMessage.getClassSchema(), Retention.ALL),
+    /** Site to trainer: scores and, if its staff agree, fine-tuned weights. */
+    REPLIES(ReplyMessage.getClassSchema(), Retention.ALL),
     /** Generator to the live page: images of a few fixed masks. */
     PREVIEWS(PreviewMessage.getClassSchema(), Retention.RECENT),
     /** All workers to the live page: monitoring events. */

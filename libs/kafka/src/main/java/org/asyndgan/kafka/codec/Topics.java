@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.RoundNetwork;
+import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
@@ -53,6 +55,11 @@ public record Topics(String federation, RunSettings run) {
         return new Topic<>(TopicKind.REVOKED.stem(federation), TopicKind.REVOKED, new RevocationCodec());
     }
 
+    /** The key in {@link #revoked} which says that a site is erased from this run. */
+    public String erasureKey(SiteId site) {
+        return site + "." + run.name();
+    }
+
     public Topic<SiteManifest> sites(SiteId site) {
         return of(TopicKind.SITES, Optional.of(site), new ManifestCodec(site));
     }
@@ -83,6 +90,14 @@ public record Topics(String federation, RunSettings run) {
         return of(TopicKind.SAMPLES, new SampleCodec(new PixelCodec(run.with("image.body", false)), run.classes()));
     }
 
+    public Topic<RoundNetwork> networks(SiteId site) {
+        return of(TopicKind.NETWORKS, Optional.of(site), new NetworkCodec(new WeightCodec(run)));
+    }
+
+    public Topic<RoundReply> replies(SiteId site) {
+        return of(TopicKind.REPLIES, Optional.of(site), new ReplyCodec(new WeightCodec(run)));
+    }
+
     public Topic<Preview> previews() {
         return of(TopicKind.PREVIEWS, new PreviewCodec(new PixelCodec(run)));
     }
@@ -107,7 +122,15 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public List<Topic<?>> ofSite(SiteId site) {
-        return List.of(sites(site), masks(site), synthetic(site), gradients(site), events(site), dead(site));
+        return List.of(
+                sites(site),
+                masks(site),
+                synthetic(site),
+                gradients(site),
+                networks(site),
+                replies(site),
+                events(site),
+                dead(site));
     }
 
     /** All topics that a run with these sites needs, including the two federation-wide topics. */
@@ -131,9 +154,10 @@ public record Topics(String federation, RunSettings run) {
                 .toList();
     }
 
-    /** The largest {@link Topic#maxBytes} of the run. */
+    /** The largest {@link Topic#maxBytes} of the run, without the rounds, which have their own connections. */
     public int maxBytes() {
         return all(List.of(new SiteId("any"))).stream()
+                .filter(topic -> topic.kind() != TopicKind.NETWORKS && topic.kind() != TopicKind.REPLIES)
                 .mapToInt(Topic::maxBytes)
                 .max()
                 .orElseThrow();

@@ -47,7 +47,7 @@ public final class RunTail<T> implements AutoCloseable {
     private final SchemaRegistry registry;
     private final LogReader reader;
 
-    private RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
+    RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
             int maxBytes = followed.stream().mapToInt(Topic::maxBytes).max().orElseThrow();
@@ -105,6 +105,11 @@ public final class RunTail<T> implements AutoCloseable {
             decode(next.get()).ifPresent(entries::add);
         }
         return entries;
+    }
+
+    /** Returns the next record if it arrives in time and is valid. */
+    Optional<T> pollOne(Duration wait) {
+        return next(wait).flatMap(this::decode).map(Entry::value);
     }
 
     /** An erasure empties topics. The error is retriable, so a worker forgets what it has read and starts again. */

@@ -20,6 +20,7 @@ import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.LogReader;
 import org.asyndgan.kafka.log.TopicProvisioner;
 import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticSample;
@@ -60,15 +61,11 @@ public final class SiteErasure implements AutoCloseable {
             if (record.value() != null) {
                 registry.read(revoked, record.value())
                         .valid()
-                        .filter(site -> keyOf(site).equals(record.key()))
+                        .filter(site -> topics.erasureKey(site).equals(record.key()))
                         .ifPresent(sites::add);
             }
         });
         return sites;
-    }
-
-    private String keyOf(SiteId site) {
-        return site + "." + topics.run().name();
     }
 
     /** The sites that lack a topic without which they cannot take part, among {@code members} and those with any topic. */
@@ -134,7 +131,7 @@ public final class SiteErasure implements AutoCloseable {
     /** Records for good that the site is erased from this run, so that no generator creates its topics again. */
     public void mark(SiteId site) {
         byte[] value = registry.record(revoked, site).value();
-        RunAdmin.send(link, revoked, Stream.of(new ProducerRecord<>(revoked.name(), keyOf(site), value)));
+        RunAdmin.send(link, revoked, Stream.of(new ProducerRecord<>(revoked.name(), topics.erasureKey(site), value)));
     }
 
     /** Deletes the site's own topics, and its previews and dead letters in the centre's. No generator may be writing. */
@@ -161,6 +158,23 @@ public final class SiteErasure implements AutoCloseable {
             empty(topics.dead());
             RunAdmin.send(link, topics.dead(), others.stream());
         }
+    }
+
+    /**
+     * Deletes the U-Nets that the trainer has sent to any site. An erased site's weights would follow from their mean
+     * and the other sites' weights.
+     *
+     * @return whether there were any
+     */
+    public boolean deleteNetworks() {
+        List<Topic<RoundNetwork>> used = topics.sitesAmong(reader.existing()).stream()
+                .filter(site -> reader.exists(topics.replies(site)))
+                .map(topics::networks)
+                // An earlier erasure may have been interrupted while it was emptying one.
+                .filter(topic -> !reader.exists(topic) || reader.end(topic) > 0)
+                .toList();
+        used.forEach(this::empty);
+        return !used.isEmpty();
     }
 
     /** Deletes all revisions of the data set. No generator may be writing. */

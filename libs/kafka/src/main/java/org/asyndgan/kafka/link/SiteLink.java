@@ -153,11 +153,8 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     /** The last manifest that any worker of this site has published in the run, if it is readable. */
     public Optional<SiteManifest> latestManifest() {
         Topic<SiteManifest> topic = topics.sites(site);
-        long end = scanner.end(topic);
-        return end == scanner.start(topic)
-                ? Optional.empty()
-                : scanner.at(topic, end - 1)
-                        .flatMap(record -> registry.read(topic, record.value()).valid());
+        return scanner.last(topic)
+                .flatMap(record -> registry.read(topic, record.value()).valid());
     }
 
     /** Whether the site has ever shared a mask in this run. */

@@ -191,6 +191,12 @@ public final class LogReader implements AutoCloseable {
         return read.stream().filter(record -> record.offset() == offset).findFirst();
     }
 
+    /** Returns the last record of a topic that is written without transactions. */
+    public Optional<ConsumerRecord<String, byte[]>> last(Topic<?> topic) {
+        long end = end(topic);
+        return end == start(topic) ? Optional.empty() : at(topic, end - 1);
+    }
+
     /** Reads the topic, which must be the only one followed, at least up to {@code end}. Skips deleted records. */
     public void readUpTo(Topic<?> topic, long end, Consumer<ConsumerRecord<String, byte[]>> consumer) {
         long advancedAt = System.nanoTime();

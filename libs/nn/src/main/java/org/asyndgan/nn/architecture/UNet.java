@@ -3,6 +3,7 @@ package org.asyndgan.nn.architecture;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Initializer;
+import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
@@ -40,6 +41,12 @@ public record UNet(int inputChannels, int classes, int width, int depth, int out
     private static final MuonSettings MUON = new MuonSettings(
             "(upsample.*|.*\\.[03])\\.weight", /* relativeRate= */ 10, /* momentum= */ 0.9, /* isNesterov= */ true, 0);
 
+    /** Muon's Newton-Schulz iteration leaves no larger singular value. */
+    private static final double MAX_SINGULAR_VALUE = 1.21;
+
+    /** The bound of Adam's |m| / √v, which is (1 − β₁) / √((1 − β₂)(1 − β₁² / β₂)). */
+    private static final double MAX_ADAM_STEP = 7.3;
+
     public UNet {
         if (inputChannels < 1 || classes < 2 || width < 1 || depth < 1) {
             throw new IllegalArgumentException("A U-Net needs at least 1 channel, 2 classes, width 1 and depth 1, but"
@@ -70,6 +77,15 @@ public record UNet(int inputChannels, int classes, int width, int depth, int out
     @Override
     public Optimizer optimizer(Parameters parameters) {
         return new Muon(parameters, MUON, AdamSettings.SUPERVISED);
+    }
+
+    /** The largest L2 norm by which the {@link #optimizer} can change a tensor in one step at a learning rate of 1. */
+    public static double maxStep(Parameter tensor) {
+        return tensor.name().matches(MUON.tensors())
+                ? MUON.relativeRate()
+                        * MAX_SINGULAR_VALUE
+                        * Math.sqrt(tensor.shape().get(3))
+                : MAX_ADAM_STEP * Math.sqrt(tensor.size());
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.asyndgan.nn.network;
 
+import java.util.List;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.BatchShape;
 
 /** A network's definition with its hyperparameters, for all engines. See CONTRIBUTING.md. */
@@ -35,6 +37,15 @@ public interface Architecture {
     default MemoryEstimate memoryOfVersions(int versions) {
         return Engine.backend()
                 .memoryOfVectors((long) Float.BYTES * trace().parameters().count() * versions);
+    }
+
+    /** The tensors of the parameter vector, in order. No network is created. */
+    default List<Parameter> layout() {
+        return trace().parameters().tensors();
+    }
+
+    default int parameterCount() {
+        return trace().parameters().count();
     }
 
     private Graph trace() {

@@ -15,7 +15,7 @@ public record Attack(
         String name, Estimate auc, Estimate truePositivesAt1Percent, Estimate controlAuc, int members, int others) {
 
     /** Evaluates an attack whose {@code score} is higher for likely members. */
-    static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
+    public static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
         double[] scores = members.stream().mapToDouble(score).toArray();
         Roc roc = new Roc(scores, others.stream().mapToDouble(score).toArray());
         Roc control = new Roc(everySecond(scores, 0), everySecond(scores, 1));

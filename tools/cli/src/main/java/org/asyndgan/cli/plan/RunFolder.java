@@ -19,6 +19,8 @@ import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.ModelFiles;
 
 /**
  * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
@@ -257,6 +259,12 @@ public record RunFolder(Path path) {
                 .filter(Files::exists)
                 .findFirst()
                 .orElseGet(() -> (Files.exists(run.settings()) ? run.stateOf(role) : given).resolve(name));
+    }
+
+    /** Finds the final model as {@link #find} does, or else the only U-Net. */
+    public static Path findModel(Path given) {
+        Path model = find(given, SegmentationTrainer.NAME, ModelFiles.FINAL);
+        return Files.exists(model) ? model : find(given, SegmentationTrainer.NAME, ModelFiles.NETWORK);
     }
 
     /** The folder in which the generator keeps this run's results. Unlike {@link #state}, it must not be deleted. */

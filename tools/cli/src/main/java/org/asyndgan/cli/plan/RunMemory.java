@@ -7,7 +7,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.unet.SegmentationTraining;
 
 /**
  * The estimated memory use of a local run's networks.
@@ -18,6 +18,7 @@ import org.asyndgan.segmentation.algorithm.SegmentationTraining;
  * @param uNet the estimate for the U-Net of the segmentation trainer or of one baseline
  * @param sites number of discriminators
  * @param denoisers number of sites that train a denoiser, all at the same time
+ * @param siteUNets number of U-Nets at all sites during the rounds, when the other networks are closed
  */
 public record RunMemory(
         MemoryEstimate generator,
@@ -25,8 +26,8 @@ public record RunMemory(
         MemoryEstimate denoiser,
         MemoryEstimate uNet,
         int sites,
-        int denoisers) {
-
+        int denoisers,
+        int siteUNets) {
     private static final double MEBIBYTE = 1 << 20;
     private static final double GIBIBYTE = 1 << 30;
 
@@ -38,12 +39,17 @@ public record RunMemory(
                 DenoiserPlan.memory(run),
                 SegmentationTraining.memory(run),
                 sites,
-                denoisers);
+                denoisers,
+                run.hasRounds() ? 2 * sites : 0);
     }
 
     /** Fails with ADG-610 if the networks do not fit into this process together. */
     public void require() {
         total().require();
+
+        Collections.nCopies(siteUNets, uNet).stream()
+                .reduce(uNet, MemoryEstimate::plus)
+                .require();
     }
 
     private MemoryEstimate total() {

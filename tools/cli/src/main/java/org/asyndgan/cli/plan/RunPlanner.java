@@ -23,7 +23,7 @@ import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteWeighting;
-import org.asyndgan.segmentation.algorithm.SampleAugmentation;
+import org.asyndgan.unet.SampleAugmentation;
 
 /**
  * Derives a run file from the sites' profiles and a preset, as nnU-Net derives its plans from a data set's fingerprint.

@@ -1,7 +1,7 @@
 package org.asyndgan.cli.plan;
 
 import java.util.List;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
+import org.asyndgan.unet.TrainingSet;
 
 /** The U-Nets that a local run compares with the one on its synthetic images. Each level includes the earlier ones. */
 public enum Scoring {

@@ -15,10 +15,11 @@ import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * The data card of a synthetic data set: contents, scores, privacy and limits of use.
@@ -29,6 +30,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
  * @param cases the number of exported volumes or pictures
  * @param absentClasses the indices of the labels that no mask has
  * @param scores the scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
+ * @param validation the sites' verdict
  * @param copySearch the result of a search for copies in the data set, as a sentence; empty if there was none
  * @param appendix how {@code generate} made the cases, in Markdown; empty for a run's own data set
  */
@@ -38,6 +40,7 @@ record DataCard(
         int cases,
         List<Integer> absentClasses,
         List<UNetScore> scores,
+        DatasetValidation validation,
         Optional<String> copySearch,
         String appendix) {
 
@@ -86,6 +89,7 @@ record DataCard(
         return String.join(
                 "\n\n",
                 "# Synthetic data set of the run " + run.name(),
+                validation.text(),
                 summary(),
                 section("Contents", contents()),
                 section("Sites", sites()),
@@ -268,7 +272,7 @@ record DataCard(
 
     private String utility() {
         if (scores.isEmpty()) {
-            return "Not evaluated yet. `./asyndgan segment` trains a U-Net on it and evaluates it on real images.";
+            return "Not evaluated yet at the centre, which needs real test images for that (`./asyndgan segment --test`).";
         }
         String tooFew = "fewer than " + PatientMinimum.COUNT + " test patients with foreground.";
         if (!UNetScore.arePublishable(List.of(scores.get(0).score()))) {
@@ -306,7 +310,7 @@ record DataCard(
             case REAL_ALL -> "all sites' real images";
             case OWN -> "one site's real images";
             case BOTH -> "this data set and one site's real images";
-            default -> set.name();
+            default -> set.label();
         };
     }
 

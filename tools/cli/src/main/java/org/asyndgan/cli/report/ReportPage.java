@@ -22,7 +22,9 @@ final class ReportPage {
             Map.entry("real images", "The site’s training images. They were never sent."),
             Map.entry("batches", "Groups of synthetic images that the site received and answered."),
             Map.entry("gradients", "The answers that the generator learnt from. Each says how to change the images."),
-            Map.entry("received, sent", "The size of the batches, and that of the site’s masks and answers."));
+            Map.entry(
+                    "received, sent",
+                    "The size of the batches and U-Nets, and that of the site’s masks, answers, scores and weights."));
 
     private static final String STAGES =
             " A denoiser is a network that a site trains on its real images and keeps. A draft is a coarse image that is made from a mask, and the refiner adds its detail.";
@@ -36,6 +38,11 @@ final class ReportPage {
 
     static String html(RunReport report, String pictures, String previews, SyntheticFolder synthetic) {
         List<String> details = new ArrayList<>();
+        if (!report.rounds().results().isEmpty()) {
+            details.add(Html.details(
+                    "What the sites have measured on their own patients",
+                    report.rounds().results().stream().map(Html::note).toArray(String[]::new)));
+        }
         report.training().ifPresent(gan -> {
             details.add(Html.details(
                     "How the generator was trained",

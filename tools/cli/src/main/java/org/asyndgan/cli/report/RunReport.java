@@ -19,8 +19,9 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * The results of a finished run, as stored in {@code report.json}.
@@ -31,6 +32,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
  * @param provenance start time, machine, versions and settings, by name
  * @param training the GAN summary; empty in the report of a segmentation trainer
  * @param alarms what the user must read before using the data set, most serious first
+ * @param rounds what the sites have replied to the trainer
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunReport(
@@ -41,8 +43,8 @@ public record RunReport(
         double wallSeconds,
         Map<String, Object> provenance,
         Optional<GanSummary> training,
-        List<String> alarms) {
-
+        List<String> alarms,
+        RoundResult rounds) {
     private static final ObjectMapper JSON =
             new ObjectMapper().registerModule(new Jdk8Module()).addMixIn(UNetScore.class, WithoutPatients.class);
 
@@ -64,18 +66,31 @@ public record RunReport(
         provenance.putAll(run.values());
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
         return new RunReport(
-                run.name(), run.seed(), List.of(), scores, seconds, provenance, Optional.empty(), List.of());
+                run.name(),
+                run.seed(),
+                List.of(),
+                scores,
+                seconds,
+                provenance,
+                Optional.empty(),
+                List.of(),
+                RoundResult.NONE);
     }
 
     public RunReport with(List<SiteTraffic> traffic, GanSummary gan) {
-        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, Optional.of(gan), alarms)
+        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, Optional.of(gan), alarms, rounds)
                 .withAlarms(gan.warnings());
+    }
+
+    public RunReport with(RoundResult result) {
+        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, training, alarms, result)
+                .withAlarms(result.warnings());
     }
 
     /** Returns a report in which these alarms precede the others. */
     public RunReport withAlarms(List<String> first) {
         List<String> all = Stream.concat(first.stream(), alarms.stream()).toList();
-        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, training, all);
+        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, training, all, rounds);
     }
 
     @JsonProperty

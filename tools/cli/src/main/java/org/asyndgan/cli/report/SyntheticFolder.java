@@ -46,8 +46,9 @@ import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
@@ -333,6 +334,7 @@ public record SyntheticFolder(Path path) {
                                     cases,
                                     samples.absentClasses(),
                                     scores,
+                                    DatasetValidation.NONE,
                                     Optional.empty(),
                                     appendix)
                             .text());
@@ -348,10 +350,22 @@ public record SyntheticFolder(Path path) {
      * @param copies the result of a search for copies among the samples, as a sentence
      * @throws CodedException ADG-712 if the card cannot be written
      */
-    public void addResults(SampleFile samples, RunSettings requested, List<UNetScore> scores, Optional<String> copies) {
+    public void addResults(
+            SampleFile samples,
+            RunSettings requested,
+            List<UNetScore> scores,
+            DatasetValidation validation,
+            Optional<String> copies) {
         RunSettings run = describing(samples, requested);
         var card = new DataCard(
-                run, samples.first(), cases(samples, run).size(), samples.absentClasses(), scores, copies, "");
+                run,
+                samples.first(),
+                cases(samples, run).size(),
+                samples.absentClasses(),
+                scores,
+                validation,
+                copies,
+                "");
         try {
             AtomicFile.write(path.resolve(CARD_FILE), file -> Files.writeString(file, card.text()));
         } catch (IOException e) {

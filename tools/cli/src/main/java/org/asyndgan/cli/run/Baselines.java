@@ -1,23 +1,29 @@
 package org.asyndgan.cli.run;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * Trains the U-Nets that need real images in background threads. Those on real images alone use the CPU while the GAN's
@@ -28,6 +34,7 @@ final class Baselines implements AutoCloseable {
     private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(1);
     private final List<CompletableFuture<UNetScore>> scores = new ArrayList<>();
     private final Map<String, Long> steps = new ConcurrentHashMap<>();
+    private final List<TrainingSet> trainedAtSites = new ArrayList<>();
     private final RunSettings run;
     private Comparison comparison;
 
@@ -40,7 +47,35 @@ final class Baselines implements AutoCloseable {
         comparison = Comparison.ofBaselines(
                 run, data.folder(), data.summary(), folder.path().resolve("baselines"));
         for (TrainingSet set : folder.local().scoring().baselines(data.siteNames())) {
-            scores.add(CompletableFuture.supplyAsync(() -> score(set, List.of()), threads));
+            if (set.kind() == Kind.OWN && run.hasRounds()) {
+                trainedAtSites.add(set);
+            } else {
+                scores.add(CompletableFuture.supplyAsync(() -> score(set, List.of()), threads));
+            }
+        }
+    }
+
+    /** Adds the U-Nets on each site's own images. Call it once the sites have trained theirs, which are reused. */
+    void addOwn(RunFolder folder) {
+        for (TrainingSet set : trainedAtSites) {
+            Path file =
+                    ModelFiles.ofSite(folder.state(), run.name(), set.owner()).resolve(ModelFiles.OWN);
+            scores.add(CompletableFuture.supplyAsync(
+                    () -> completeWeights(file)
+                            .map(weights -> comparison.score(set, weights))
+                            .orElseGet(() -> score(set, List.of())),
+                    threads));
+        }
+    }
+
+    /** Returns a site's own U-Net, unless it is missing, or would be an unfair baseline because it lacks some patients. */
+    private Optional<FloatTensor> completeWeights(Path file) {
+        try {
+            return Optional.of(NetworkFile.read(file))
+                    .filter(network -> "0".equals(network.metadata().get(ModelFiles.WITHHELD_PATIENTS)))
+                    .map(network -> SegmentationTraining.weightsIn(network, run));
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 

@@ -28,14 +28,18 @@ import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.setting.WorkerArguments;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * Executes one run on this machine from its start to its report.
@@ -226,7 +230,8 @@ public final class LocalRun {
         });
         DatasetCopies copies = DatasetCopies.find(
                 run, synthetic, List.of(), real, folder.path().resolve("copies"), screen);
-        SyntheticFolder.of(folder.path()).addResults(samples, run, List.of(), Optional.of(copies.description()));
+        SyntheticFolder.of(folder.path())
+                .addResults(samples, run, List.of(), DatasetValidation.NONE, Optional.of(copies.description()));
         return copies;
     }
 
@@ -236,22 +241,37 @@ public final class LocalRun {
         if (folder.local().scoring() == Scoring.EACH_SITE_PRETRAINED) {
             baselines.addCombined(data, samples.samples());
         }
-        screen.stage(
-                baselines.count() == 0
-                        ? "Scoring the data set: a U-Net learns to segment from it"
-                        : "Scoring the data set: " + (baselines.count() + 1)
-                                + " U-Nets learn to segment, from synthetic or from real images");
+        screen.stage("Scoring the data set: U-Nets learn to segment, from synthetic or from real images");
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
         await(read, () -> {
             long done = baselines.steps() + (workers.isDone(SEGMENTER) ? each : recorder.segmentationStep());
             screen.progress("steps", done, each * (baselines.count() + 1), "");
-            return baselines.areDone() && workers.isDone();
+            return recorder.round() >= 0 || workers.isDone(SEGMENTER);
         });
-        List<UNetScore> scores = new ArrayList<>(baselines.finished());
+        if (run.hasRounds()) {
+            followRounds(read);
+        }
+        await(read, baselines::areDone);
+        List<UNetScore> scores = new ArrayList<>(SegmentationTrainer.scoresIn(folder.stateOf(SEGMENTER)));
+        scores.addAll(baselines.finished());
         baselines.close();
-        scores.add(0, UNetScore.read(folder.stateOf(SEGMENTER).resolve("score.json")));
         return scores;
+    }
+
+    private void followRounds(BooleanSupplier read) {
+        screen.stage("Each site compares the synthetic U-Net with its own, on its real patients");
+        await(read, () -> recorder.round() > RoundNetwork.VALIDATION || workers.isDone(SEGMENTER));
+        baselines.addOwn(folder);
+        screen.stage("The sites fine-tune the U-Net, and the centre averages their weights");
+        await(read, () -> {
+            screen.progress(
+                    "rounds",
+                    Math.max(0, recorder.round() - 1),
+                    run.segmentation().rounds(),
+                    "");
+            return workers.isDone(SEGMENTER);
+        });
     }
 
     /** Polls until {@code isOver} is true and {@code read} returns false, meaning that no records are left. */
@@ -260,7 +280,7 @@ public final class LocalRun {
             requireNotStopped();
             stack.broker().requireHealthy();
             workers.requireHealthy();
-            if (!workers.isDone(GENERATOR)) {
+            if (!workers.isDone(run.hasRounds() ? SEGMENTER : GENERATOR)) {
                 sites.forEach(site -> site.requireAvailable(workers.isDone(site.role())));
             }
             page.announce(screen);
@@ -283,12 +303,19 @@ public final class LocalRun {
 
     private RunOutcome report(SampleFile samples, List<UNetScore> scores, DatasetCopies copies) {
         screen.stage("Writing the report");
-        Path network = folder.stateOf(SEGMENTER).resolve(SegmentationTrainer.NETWORK_FILE);
-        new ResultFolder(folder.path())
-                .write(SegmentationTrainer.NETWORK_FILE, file -> Files.write(file, Files.readAllBytes(network)));
-        SyntheticFolder.of(folder.path()).addResults(samples, run, scores, Optional.of(copies.description()));
+        Path trainer = folder.stateOf(SEGMENTER);
+        for (String network : List.of(ModelFiles.NETWORK, ModelFiles.FINAL)) {
+            if (Files.exists(trainer.resolve(network))) {
+                new ResultFolder(folder.path())
+                        .write(network, file -> Files.write(file, Files.readAllBytes(trainer.resolve(network))));
+            }
+        }
+        RoundResult rounds = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE));
+        rounds.results().forEach(screen::note);
+        SyntheticFolder.of(folder.path())
+                .addResults(samples, run, scores, rounds.validation(), Optional.of(copies.description()));
         List<String> copyAlarms = copies.alarms();
-        List<String> warnings = recorder.writeReport(folder, scores, samples, stack.broker(), copyAlarms)
+        List<String> warnings = recorder.writeReport(folder, scores, rounds, samples, stack.broker(), copyAlarms)
                 .alarms();
         warnings.forEach(screen::note);
         return new RunOutcome(folder, scores, warnings.size());

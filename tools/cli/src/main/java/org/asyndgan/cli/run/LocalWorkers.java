@@ -61,10 +61,6 @@ final class LocalWorkers implements AutoCloseable {
         return thread;
     }
 
-    boolean isDone() {
-        return roles().stream().allMatch(this::isDone);
-    }
-
     boolean isDone(String role) {
         return started.containsKey(role) && started.get(role).isDone();
     }

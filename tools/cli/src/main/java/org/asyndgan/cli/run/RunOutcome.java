@@ -8,12 +8,12 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.SyntheticFolder;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Estimate;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
 
 /**
  * What a local run prints last, in at most 15 lines: the scores, the files, and what to try next.
@@ -53,8 +53,13 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings)
                 + (utility.patients() == 1 ? "patient," : "patients,"));
         lines.add("of a U-Net trained on");
         for (Utility.Overall one : utility.overall()) {
-            boolean isSynthetic = one.name().equals(TrainingSet.ASYNDGAN.name());
-            lines.add(row(isSynthetic ? "synthetic images only" : "all real images", withInterval(one.dice())));
+            if (one.name().equals(TrainingSet.FINAL.name())) {
+                lines.add(
+                        row("synthetic, then FedAvg", withInterval(one.dice()) + ": the final model, with more steps"));
+            } else {
+                boolean isSynthetic = one.name().equals(TrainingSet.ASYNDGAN.name());
+                lines.add(row(isSynthetic ? "synthetic images only" : "all real images", withInterval(one.dice())));
+            }
         }
         DoubleSummaryStatistics single = scores.stream()
                 .filter(score -> score.trainedOn().kind() == Kind.OWN)

@@ -23,6 +23,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalBroker;
+import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Shares;
@@ -36,10 +37,11 @@ import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.ClassColours;
+import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.Picture;
+import org.asyndgan.unet.UNetScore;
 
 /** Records the events and previews of a local run, and builds its progress and report from them. */
 final class RunRecorder {
@@ -94,6 +96,11 @@ final class RunRecorder {
         return watch.latest(Trained.class).map(Trained::step).orElse(0L);
     }
 
+    /** The current round at the sites; -1 before the first. */
+    int round() {
+        return watch.latest(EventData.Round.class).map(EventData.Round::round).orElse(-1);
+    }
+
     boolean areMasksBegun() {
         return watch.latest(MasksMade.class).isPresent();
     }
@@ -109,7 +116,12 @@ final class RunRecorder {
     }
 
     RunReport writeReport(
-            RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker, List<String> copyAlarms) {
+            RunFolder folder,
+            List<UNetScore> scores,
+            RoundResult rounds,
+            SampleFile samples,
+            LocalBroker broker,
+            List<String> copyAlarms) {
         List<SiteDataset> sites = data.sites().stream()
                 .map(site -> data.load(site, run.with("image.body", false)))
                 .toList();
@@ -130,6 +142,7 @@ final class RunRecorder {
         RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan)
                 .withAlarms(samples.first().origin().styleWarnings(run))
+                .with(rounds)
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(copyAlarms);
         String pictures = watch.latest(Shares.class)
@@ -161,9 +174,11 @@ final class RunRecorder {
                         .sum(),
                 Math.max(watch.status(id).map(SiteStatus::answers).orElse(gradients), gradients),
                 gradients,
-                broker.bytesOf(topics.synthetic(id).name()),
+                broker.bytesOf(topics.synthetic(id).name())
+                        + broker.bytesOf(topics.networks(id).name()),
                 broker.bytesOf(topics.gradients(id).name())
-                        + broker.bytesOf(topics.masks(id).name()),
+                        + broker.bytesOf(topics.masks(id).name())
+                        + broker.bytesOf(topics.replies(id).name()),
                 watch.latest(Shares.class).map(shares -> shares.sites().get(id)));
     }
 

@@ -2,12 +2,12 @@ package org.asyndgan.cli.run;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.protocol.SampleOrigin;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.worker.TrainerResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,26 +19,39 @@ public final class TrainerReport {
 
     private TrainerReport() {}
 
-    /** Writes the data set beside the trainer's network, and the report if there is a score. Fails with ADG-703 or 712. */
+    /** Writes the data set beside the trainer's network, and at the end the report if there is a score. Fails with ADG-703 or 712. */
     public static void write(TrainerResult result) {
         SyntheticFolder dataset = SyntheticFolder.of(result.state());
-        dataset.write(result.synthetic(), result.run(), result.score().stream().toList());
+        dataset.write(result.synthetic(), result.run(), result.scores());
+        dataset.addResults(
+                result.synthetic(),
+                result.run(),
+                result.scores(),
+                result.rounds().validation(),
+                Optional.empty());
+        if (!result.isComplete()) {
+            LOG.info("The data set is in {}. The rounds at the sites go on.", dataset.path());
+            return;
+        }
         SampleOrigin origin = result.synthetic().first().origin();
         List<String> alarms = LazyList.concat(List.of(origin.alarms(), origin.styleWarnings(result.run())));
-        result.score()
-                .ifPresentOrElse(
-                        score -> report(result, score, alarms), () -> alarms.forEach(alarm -> LOG.warn("{}", alarm)));
+        if (result.scores().isEmpty()) {
+            alarms.forEach(alarm -> LOG.warn("{}", alarm));
+        } else {
+            report(result, alarms);
+        }
         LOG.info(
-                "The data set is in {}. To use its U-Net: asyndgan segment --predict DIR --weights {} --out masks",
+                "The data set is in {}. To use the model: asyndgan segment --predict DIR --weights {} --out masks",
                 dataset.path(),
                 result.state());
     }
 
-    private static void report(TrainerResult result, UNetScore score, List<String> alarms) {
+    private static void report(TrainerResult result, List<String> alarms) {
         RealReferences real = RealReferences.of(result.real(), result.run());
         RunFolder folder = new RunFolder(result.state());
         RunReport report = RunReport.of(
-                        result.run(), Map.of("data", result.testFolders()), result.start(), List.of(score))
+                        result.run(), Map.of("data", result.testFolders()), result.start(), result.scores())
+                .with(result.rounds())
                 .withAlarms(alarms);
         report.writeTo(folder, real.picturesBeside(result.synthetic().samples(), result.run()), "");
         LOG.info("{}", report.verdict());

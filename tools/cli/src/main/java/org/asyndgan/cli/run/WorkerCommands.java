@@ -14,6 +14,7 @@ import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.segmentation.worker.SegmenterProperties;
 
 /** The command lines of a local run's workers. */
 public record WorkerCommands(LocalStack stack, RunFolder folder) {
@@ -69,12 +70,19 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept=all"));
         // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
+        if (!local.properties().containsKey("asyndgan.site.send-weights")) {
+            flags.add("--send-weights");
+        }
         return of("site", flags);
     }
 
     private List<String> segmenter(LocalData data) {
         List<String> flags = labelMap(LabelMapping.parse(folder.local().labelMap()));
         flags.addAll(List.of("--score-only", "--accept=all"));
+        if (!folder.local().properties().containsKey("asyndgan.segmenter.round-minutes")) {
+            // The sites share one machine, and a site that fails ends the run.
+            flags.add("--round-minutes=" + SegmenterProperties.MAX_ROUND_MINUTES);
+        }
         flags.add(data.folder().sites().stream()
                 .filter(site -> !site.cases(Split.TEST).isEmpty())
                 .map(site -> folder.data().resolve(site.name()).toString())

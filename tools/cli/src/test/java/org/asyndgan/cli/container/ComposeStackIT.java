@@ -325,6 +325,7 @@ class ComposeStackIT {
         builder.environment().put("LOG_FORMAT", "text");
         builder.environment().put("UNCHECKED", "true");
         builder.environment().put("SEGMENTATION_STEPS", "10");
+        builder.environment().put("ROUNDS", "1");
         // Ten Java processes start three times on a few cores, and none of them runs for long.
         builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         builder.environment().put("PROMETHEUS_PORT", Integer.toString(prometheusPort));

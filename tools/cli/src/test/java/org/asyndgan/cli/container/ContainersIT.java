@@ -60,6 +60,7 @@ class ContainersIT {
                         "generator",
                         "--sites=a",
                         "--steps=12",
+                        "--segmentation-rounds=0",
                         "--batch-size=2",
                         "--image-size=16",
                         "--draft-width=4",

@@ -13,7 +13,7 @@ class RunMemoryTest {
 
     @Test
     void countsTheDiscriminatorAndDenoiserOfEverySite() {
-        RunMemory memory = new RunMemory(estimate(4), estimate(1), estimate(3), estimate(2), 3, 2);
+        RunMemory memory = new RunMemory(estimate(4), estimate(1), estimate(3), estimate(2), 3, 2, 6);
 
         assertThat(memory.describe())
                 .isEqualTo(
@@ -24,7 +24,8 @@ class RunMemoryTest {
     @Test
     void isRefusedIfTheNetworksDoNotFitTogether() {
         long max = Runtime.getRuntime().maxMemory();
-        RunMemory memory = new RunMemory(estimate(0), new MemoryEstimate(max / 2, 0), estimate(0), estimate(0), 3, 0);
+        RunMemory memory =
+                new RunMemory(estimate(0), new MemoryEstimate(max / 2, 0), estimate(0), estimate(0), 3, 0, 0);
 
         assertThatThrownBy(memory::require)
                 .isInstanceOf(CodedException.class)

@@ -73,8 +73,8 @@ class RunPlannerTest {
 
         assertThat(counts).contains("steps", "draft.steps", "image.size", "segmentation.steps");
         for (String doubled : counts) {
-            if (doubled.equals("discriminator.layers")) {
-                continue; // six layers need larger images
+            if (doubled.equals("discriminator.layers") || doubled.equals("segmentation.depth")) {
+                continue; // six layers need larger images, and such a deep U-Net is too large for the rounds
             }
             Map<String, Object> after =
                     plan(preset, Map.of(doubled, 2 * count(before, doubled))).values();

@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.ConfusionMatrix;
+import org.asyndgan.unet.dice.PatientScore;
+import org.asyndgan.unet.dice.SegmentationScore;
 
 /** Made-up reports of three sites. */
 final class Reports {
@@ -65,7 +66,8 @@ final class Reports {
                         321.4,
                         Map.of("mode", "async <default>"),
                         Optional.empty(),
-                        List.of())
+                        List.of(),
+                        RoundResult.NONE)
                 .with(List.of(site), gan);
     }
 }

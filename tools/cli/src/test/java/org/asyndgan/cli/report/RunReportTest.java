@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.SegmentationScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.SegmentationScore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

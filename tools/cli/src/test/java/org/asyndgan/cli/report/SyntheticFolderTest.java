@@ -29,10 +29,11 @@ import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -175,10 +176,20 @@ class SyntheticFolderTest {
                 UNetScore.of(new TrainingSet(Kind.OWN, List.of("b")), 1, patients));
         var fourPatients = List.of(UNetScore.of(TrainingSet.ASYNDGAN, 1, Map.of("a", patients.get("a"))));
 
-        assertThat(new DataCard(PICTURES, first, 1, List.of(), twoSites, Optional.empty(), "").text())
+        assertThat(new DataCard(PICTURES, first, 1, List.of(), twoSites, DatasetValidation.NONE, Optional.empty(), "")
+                        .text())
                 .contains("0.555", "withheld")
                 .doesNotContain("0.12", "0.90");
-        assertThat(new DataCard(PICTURES, first, 1, List.of(), fourPatients, Optional.empty(), "").text())
+        assertThat(new DataCard(
+                                PICTURES,
+                                first,
+                                1,
+                                List.of(),
+                                fourPatients,
+                                DatasetValidation.NONE,
+                                Optional.empty(),
+                                "")
+                        .text())
                 .contains("withheld")
                 .doesNotContain("0.12");
     }
@@ -430,6 +441,7 @@ class SyntheticFolderTest {
                         1,
                         List.of(),
                         List.of(scores),
+                        DatasetValidation.NONE,
                         Optional.empty(),
                         "")
                 .text();

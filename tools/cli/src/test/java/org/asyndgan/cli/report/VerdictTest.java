@@ -7,8 +7,8 @@ import static org.asyndgan.cli.report.Reports.OURS;
 import static org.asyndgan.cli.report.Reports.POOLED;
 
 import java.util.List;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet.Kind;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.ConfusionMatrix;
+import org.asyndgan.unet.dice.PatientScore;
 import org.junit.jupiter.api.Test;
 
 class RunOutcomeTest {

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 /**
  * One interruption of a worker or of the broker. If the run has already left the phase, it happens at once.
  *
- * @param at the progress to wait for in that phase: a step of the generator or of the U-Net, or else how many training
+ * @param at the progress to wait for in that phase: a step of the generator or of the U-Net, the number of networks sent, or else how many training
  *     logs, masks or samples must have been added since the previous kill
  * @param delay time to wait after that, so that kills hit every part of a step
  * @param isGraceful whether to send SIGTERM instead of SIGKILL, so the worker saves a snapshot for later recoveries
@@ -58,6 +58,10 @@ record Kill(String victim, Phase phase, long at, Duration delay, boolean isGrace
                         case PUBLISHING ->
                             random.longs(share, 1, SAMPLES_PER_KILL).toArray();
                         case UNET -> random.longs(share, 1, MAX_UNET_STEP).toArray();
+                        case ROUNDS ->
+                            random.longs(share, 1, run.settings().finalRound())
+                                    .sorted()
+                                    .toArray();
                     };
             for (int i = 0; i < share; i++) {
                 List<String> victims = victims(phase, i == 0);
@@ -90,6 +94,10 @@ record Kill(String victim, Phase phase, long at, Duration delay, boolean isGrace
                 victims.addAll(List.of(SEGMENTER, SEGMENTER, BROKER));
             }
             case UNET -> victims.add(SEGMENTER);
+            case ROUNDS -> {
+                TinyRun.SITES.forEach(site -> victims.add("site-" + site));
+                victims.addAll(List.of(SEGMENTER, SEGMENTER, BROKER));
+            }
         }
         return isFirst ? victims.subList(0, 1) : victims;
     }

@@ -9,11 +9,13 @@ enum Phase {
     DENOISER(12),
     /** From the site's first mask to the journal's first record, for which the generator makes the new masks. */
     MASKS(5),
-    DRAFT(25),
-    REFINER(33),
+    DRAFT(20),
+    REFINER(26),
     /** From the last step until the generator has written the data set and its file. */
     PUBLISHING(13),
-    UNET(12);
+    UNET(8),
+    /** From the first network that the trainer sends to the sites. */
+    ROUNDS(16);
 
     private final int percent;
 

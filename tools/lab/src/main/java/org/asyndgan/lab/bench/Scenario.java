@@ -20,7 +20,7 @@ import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.StopSignal;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.UNetScore;
 
 /** A run of the demo, without baselines, and what happens to its tissue site. */
 enum Scenario {
@@ -41,7 +41,9 @@ enum Scenario {
     /** Returns the run settings of this scenario, by path. */
     Map<String, Object> settings() {
         FoldMode mode = this == SYNC ? FoldMode.SYNC : FoldMode.ASYNC;
-        return this == LEAVE ? Map.of("mode", mode, "deadline", 5.0) : Map.of("mode", mode);
+        return this == LEAVE
+                ? Map.of("mode", mode, "deadline", 5.0, "segmentation.rounds", 0)
+                : Map.of("mode", mode, "segmentation.rounds", 0);
     }
 
     /** Trains with the given overrides of the demo's settings, and returns the columns of {@link AsyncCommand}. */

@@ -30,10 +30,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs small training jobs through a real broker. Kills and restarts workers (SIGKILL, one in six SIGTERM)"
                     + " and restarts the broker at random moments in every phase of a run.",
-            "Exit code 0 means that every phase had a kill, no gradient was lost or applied twice, each run replays bit for bit, and the sync"
+            "Exit code 0 means that every phase had a kill, no gradient or update of the U-Net was lost or applied twice, each run replays bit for bit, and the sync"
                     + " run ends with the same weights as an uninterrupted run."
         },
-        footer = "  ./asyndgan soak 12 --seed 7")
+        footer = "  ./asyndgan soak 14 --seed 7")
 public final class SoakCommand implements Callable<Integer> {
 
     private static final String ROW = "%-12s%8s%12s%8s%12s%8s%n";

@@ -9,13 +9,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.run.LocalReplay;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.generator.algorithm.RunAudit;
@@ -32,6 +35,9 @@ import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.StopSignal;
+import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.ModelFiles;
 
 /** One run during which workers are killed, followed by an audit and a replay of its journal. */
 final class Trial {
@@ -84,7 +90,7 @@ final class Trial {
         long target = kill.at()
                 + switch (kill.phase()) {
                     case DENOISER, MASKS, PUBLISHING -> progress(kill.phase());
-                    case DRAFT, REFINER, UNET -> 0;
+                    case DRAFT, REFINER, UNET, ROUNDS -> 0;
                 };
         await(() -> progress(kill.phase()) >= target || phase().compareTo(kill.phase()) > 0);
         if (!kill.delay().isZero()) {
@@ -107,6 +113,7 @@ final class Trial {
             case DRAFT, REFINER -> step;
             case PUBLISHING -> end(topics.samples());
             case UNET -> unetStep;
+            case ROUNDS -> end(topics.networks(new SiteId(TinyRun.LARGEST_SITE)));
         };
     }
 
@@ -131,6 +138,9 @@ final class Trial {
         }
         if (step < run.settings().steps()) {
             return step < run.settings().draftSteps() ? Phase.DRAFT : Phase.REFINER;
+        }
+        if (progress(Phase.ROUNDS) > 0) {
+            return Phase.ROUNDS;
         }
         return unetStep == 0 && workers.isAlive(WorkerCommands.GENERATOR) ? Phase.PUBLISHING : Phase.UNET;
     }
@@ -225,14 +235,33 @@ final class Trial {
                     replays.getSum(),
                     RunAudit.of(run.settings(), log),
                     new LocalReplay(run.folder()).isEqual(stack),
-                    networkChecksum(),
+                    networkChecksum(finalModel()),
+                    areRoundsComplete(),
                     memory.leaks());
         }
     }
 
+    private Path finalModel() {
+        return RunFolder.findModel(run.folder().stateOf(WorkerCommands.SEGMENTER));
+    }
+
+    private boolean areRoundsComplete() throws IOException {
+        Path trainer = run.folder().stateOf(WorkerCommands.SEGMENTER);
+        int updates = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE))
+                .averagedUpdates();
+        Set<Long> checksums = new HashSet<>(Set.of(networkChecksum(finalModel())));
+        for (String site : TinyRun.SITES) {
+            checksums.add(networkChecksum(
+                    ModelFiles.ofSite(run.folder().state(), run.settings().name(), site)
+                            .resolve(ModelFiles.FINAL)));
+        }
+        return checksums.size() == 1
+                && updates
+                        == TinyRun.SITES.size() * run.settings().segmentation().rounds();
+    }
+
     /** Returns the CRC-32C of the U-Net's file, excluding the header because it contains the run name. */
-    private long networkChecksum() throws IOException {
-        Path network = run.folder().stateOf(WorkerCommands.SEGMENTER).resolve("network.safetensors");
+    private static long networkChecksum(Path network) throws IOException {
         ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(network)).order(ByteOrder.LITTLE_ENDIAN);
         CRC32C crc = new CRC32C();
         crc.update(file.position(Long.BYTES + Math.toIntExact(file.getLong(0))));

@@ -11,7 +11,8 @@ import org.asyndgan.generator.algorithm.RunAudit;
  * @param recoveries completed restarts of the generator and the sites
  * @param replayed records replayed during those restarts
  * @param isReplayEqual true if a replay of the journal gave the recorded weights at every step
- * @param network checksum of the segmentation network's weights
+ * @param network checksum of the final model's weights
+ * @param areRoundsComplete true if every site's weights were averaged in every round, and every site has the final model
  */
 record TrialResult(
         List<Hit> kills,
@@ -21,6 +22,7 @@ record TrialResult(
         RunAudit audit,
         boolean isReplayEqual,
         long network,
+        boolean areRoundsComplete,
         List<String> leaks) {
 
     boolean hasPassed() {
@@ -29,6 +31,7 @@ record TrialResult(
                 && audit.foldedTwice() == 0
                 && audit.answers() >= audit.folds()
                 && isReplayEqual
+                && areRoundsComplete
                 && missed == 0
                 && leaks.isEmpty();
     }
@@ -43,7 +46,8 @@ record TrialResult(
                 + " that replayed " + replayed + " records, folds " + audit.folds() + ", dropped " + audit.refused()
                 + ", duplicates " + audit.duplicates() + ", folded twice " + audit.foldedTwice() + ", lost "
                 + audit.lost()
-                + ", leaks " + leaks + ", replay " + (isReplayEqual ? "equal" : "NOT EQUAL") + ", " + hashes();
+                + ", leaks " + leaks + ", replay " + (isReplayEqual ? "equal" : "NOT EQUAL") + ", rounds "
+                + (areRoundsComplete ? "complete" : "NOT COMPLETE") + ", " + hashes();
     }
 
     /** A kill, with the phase that the run was really in; see {@link Kill#kind} and {@link Kill#signal}. */

@@ -1,14 +1,9 @@
 package org.asyndgan.lab.experiment;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
@@ -16,13 +11,11 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,7 +39,7 @@ public final class CompareCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "real-all, real-sites, fedavg, asyndgan+real-sites or tuned-mean. Default: all.")
+            description = "real-all, real-sites, fedavg or asyndgan+real-sites. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(
@@ -63,15 +56,14 @@ public final class CompareCommand implements Runnable {
         if (seeds < 1) {
             throw new IllegalArgumentException("--seeds " + seeds + " must be at least 1");
         }
-        UNetScore own = UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"));
+        List<UNetScore> own = SegmentationTrainer.scoresIn(folder.stateOf(WorkerCommands.SEGMENTER));
         LocalData data = LocalData.of(folder);
         List<TrainingSet> choices = new ArrayList<>(TrainingSet.all(data.siteNames()));
         choices.remove(TrainingSet.ASYNDGAN);
-        choices.add(TrainingSet.TUNED_MEAN);
 
         List<TrainingSet> sets = new ArrayList<>(TrainingSet.named(trainOn, choices));
         try (Screen screen = Screen.open()) {
-            List<UNetScore> scores = new ArrayList<>(List.of(own));
+            List<UNetScore> scores = new ArrayList<>(own);
             scores.addAll(scores(folder.run(), sets, folder, data, screen));
             ExperimentCommand.print(scores, screen);
             sets.add(TrainingSet.ASYNDGAN);
@@ -94,36 +86,8 @@ public final class CompareCommand implements Runnable {
         List<UNetScore> scores = new ArrayList<>();
         for (TrainingSet set : sets) {
             screen.stage("U-Net on " + set.name() + ", seed " + run.seed());
-            scores.add(comparison.cached(set, () -> switch (set.kind()) {
-                case REAL_ALL, OWN -> comparison.score(set, List.of(), progress);
-                case FEDAVG -> FederatedTraining.score(run, comparison, progress);
-                case ASYNDGAN, BOTH -> comparison.score(set, synthetic.samples(), progress);
-                case TUNED_MEAN ->
-                    meanOf(
-                            run,
-                            comparison,
-                            TrainingSet.of(TrainingSet.Kind.BOTH, data.siteNames()).stream()
-                                    .map(tuned -> comparison.network(tuned, synthetic.samples(), progress))
-                                    .toList());
-            }));
+            scores.add(comparison.score(set, set.usesSynthetic() ? synthetic.samples() : List.of(), progress));
         }
         return scores;
-    }
-
-    private static UNetScore meanOf(RunSettings run, Comparison comparison, List<Path> networks) {
-        Map<String, FloatTensor> mean = new TreeMap<>();
-        try (var uNet = new SegmentationTraining(run, List.of())) {
-            for (Path network : networks) {
-                NetworkFile.read(network)
-                        .tensors()
-                        .forEach((tensor, values) -> mean.merge(
-                                tensor, values.times(1.0 / networks.size()), (sum, next) -> sum.plus(1, next)));
-            }
-            StateDictionary.assign(uNet.parameters(), mean);
-            uNet.learnFrom(comparison.real().training());
-            return comparison.evaluate(TrainingSet.TUNED_MEAN, uNet);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -16,9 +16,6 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
@@ -27,6 +24,9 @@ import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.ResultPage;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 
 /** Runs a {@link Comparison} of some training sets, and writes its report and tables. */
 public final class Experiment {
@@ -56,9 +56,6 @@ public final class Experiment {
      * @throws CodedException ADG-610 before training if memory is short, ADG-624 if {@link ResultFolder} I/O fails
      */
     public List<UNetScore> run(List<TrainingSet> sets, ExperimentObserver observer) {
-        if (sets.contains(TrainingSet.FEDAVG)) {
-            FederatedTraining.requireMemory(settings);
-        }
 
         Comparison comparison = new Comparison(settings, folder, sets);
 
@@ -68,9 +65,7 @@ public final class Experiment {
         for (TrainingSet set : sets) {
             List<TrainingSample> synthetic = set.usesSynthetic() ? synthetic(comparison.real(), observer) : List.of();
             observer.stage("U-Net on " + set.name());
-            UNetScore score = set.equals(TrainingSet.FEDAVG)
-                    ? comparison.cached(set, () -> FederatedTraining.score(run, comparison, progress))
-                    : comparison.score(set, synthetic, progress);
+            UNetScore score = comparison.score(set, synthetic, progress);
             observer.note(set.name() + ": Dice " + TextTable.decimal(score.dice(), 4));
             scores.add(score);
         }

@@ -2,6 +2,7 @@ package org.asyndgan.lab.experiment;
 
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.lab.attack.AttackCommand;
+import org.asyndgan.lab.attack.WeightAttackCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -12,9 +13,11 @@ import picocli.CommandLine.Command;
             ExperimentCommand.class,
             CompareCommand.class,
             StagesCommand.class,
+            RoundsCommand.class,
             GaussiansCommand.class,
             GuardsCommand.class,
-            AttackCommand.class
+            AttackCommand.class,
+            WeightAttackCommand.class
         })
 public final class Experiments {
 

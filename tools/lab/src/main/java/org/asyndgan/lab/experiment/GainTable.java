@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
 import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.PatientScore;
 
 /** What each site gets from each kind of training, on its own test patients and on the other sites'. */
 final class GainTable {

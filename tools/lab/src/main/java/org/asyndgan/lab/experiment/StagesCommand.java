@@ -19,11 +19,11 @@ import org.asyndgan.lab.experiment.StageImages.Stage;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
-import org.asyndgan.segmentation.algorithm.TestSet;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.unet.TrainingSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

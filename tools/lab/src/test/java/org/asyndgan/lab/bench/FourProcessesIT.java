@@ -15,7 +15,7 @@ import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
-import org.asyndgan.segmentation.algorithm.UNetScore;
+import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KillTest {
 
     @ParameterizedTest
-    @ValueSource(ints = {6, 7, 100, 1001})
+    @ValueSource(ints = {7, 8, 100, 1001})
     void aPlanHasExactlyItsKillsAndOneInEveryPhase(int count) {
         TinyRun run = Kill.withRoomFor(TinyRun.of(Path.of("unused"), "run", FoldMode.SYNC, 2, Map.of()), count, 1);
 

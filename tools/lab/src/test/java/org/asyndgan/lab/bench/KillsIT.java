@@ -34,7 +34,9 @@ class KillsIT {
             Kills.sigkill("site-east", Phase.REFINER, DRAFT_STEPS + 20),
             Kills.sigkill("site-west", Phase.REFINER, DRAFT_STEPS + 20),
             Kills.sigterm(WorkerCommands.SEGMENTER, Phase.UNET, 1),
-            Kills.sigkill(WorkerCommands.SEGMENTER, Phase.UNET, 100));
+            Kills.sigkill(WorkerCommands.SEGMENTER, Phase.UNET, 100),
+            Kills.sigkill("site-east", Phase.ROUNDS, 2),
+            Kills.sigkill(WorkerCommands.SEGMENTER, Phase.ROUNDS, 3));
 
     @TempDir
     Path root;
@@ -52,6 +54,7 @@ class KillsIT {
                 .as("the denoiser's training was interrupted")
                 .containsSubsequence(Trial.TRAINING + "1 ", "Stopped", " used=1 ")
                 .containsOnlyOnce(Trial.TRAINING + "1 ");
+        assertThat(killed.kills()).extracting(TrialResult.Hit::phase).endsWith(Phase.ROUNDS, Phase.ROUNDS);
         assertThat(killed.recoveries()).isPositive();
         assertThat(killed.replayed()).isPositive();
         assertThat(killed.hashes()).isEqualTo(quiet.hashes());

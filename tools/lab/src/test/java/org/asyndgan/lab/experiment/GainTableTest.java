@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.segmentation.algorithm.TrainingSet;
-import org.asyndgan.segmentation.algorithm.UNetScore;
-import org.asyndgan.segmentation.algorithm.dice.ConfusionMatrix;
-import org.asyndgan.segmentation.algorithm.dice.PatientScore;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.dice.ConfusionMatrix;
+import org.asyndgan.unet.dice.PatientScore;
 import org.junit.jupiter.api.Test;
 
 class GainTableTest {

@@ -15,7 +15,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.segmentation.algorithm.SegmentationData;
+import org.asyndgan.unet.SegmentationData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

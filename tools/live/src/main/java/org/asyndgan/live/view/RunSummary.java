@@ -15,6 +15,7 @@ import org.asyndgan.runtime.page.ClassColours;
  * @param classes the legend of the masks
  * @param alerts alert messages, most urgent first
  * @param activities activity feed, most recent first
+ * @param rounds the progress and the results of the U-Net's rounds at the sites, as sentences
  */
 public record RunSummary(
         String run,
@@ -34,7 +35,8 @@ public record RunSummary(
         List<Activity> activities,
         Map<String, String> provenance,
         List<String> seriesNames,
-        List<String> segmentationNames) {
+        List<String> segmentationNames,
+        List<String> rounds) {
 
     /**
      * One row of the sites table.

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
@@ -27,6 +28,7 @@ import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Preview;
+import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStage;
@@ -57,6 +59,7 @@ public final class RunView {
     private final Map<Alerts.Kind, List<String>> warnings = new EnumMap<>(Alerts.Kind.class);
     private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
+    private Optional<EventData.Round> round = Optional.empty();
     private boolean isPublished;
     private RunStage stage = RunStage.JOINING;
     private double stepsPerSecond = Double.NaN;
@@ -100,6 +103,8 @@ public final class RunView {
             plot(segmentation, event);
         } else if (data instanceof Scored) {
             scored(Scalars.of(event).values());
+        } else if (data instanceof EventData.Round now) {
+            round = Optional.of(now);
         } else if (data instanceof SiteChanged change) {
             site(change.site()).participates(change.participation());
         } else if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.DATASET_WARNING) {
@@ -181,7 +186,21 @@ public final class RunView {
                 messages.latest(),
                 new TreeMap<>(provenance),
                 series.names(),
-                segmentation.names());
+                segmentation.names(),
+                round.map(this::describe)
+                        .orElse(List.of("No site has scored the data set yet, so it is unvalidated.")));
+    }
+
+    private List<String> describe(EventData.Round now) {
+        String awaited = now.awaited().stream().map(SiteId::slug).collect(Collectors.joining(", "));
+        List<String> lines = new ArrayList<>(now.results());
+        lines.add(
+                0,
+                awaited.isEmpty()
+                        ? "The trainer has finished."
+                        : "The sites are " + RoundNetwork.describe(now.round(), run) + ". The trainer waits for "
+                                + awaited + ".");
+        return lines;
     }
 
     private boolean isFinished() {
@@ -249,6 +268,7 @@ public final class RunView {
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
         }
+        round.ifPresent(latest -> alerts.addAll(latest.warnings()));
         alerts.addAll(datasetWarnings);
         if (state(now).equals("training")) {
             alerts.addAll(warnings(Alerts.Kind.PACE));

@@ -111,6 +111,8 @@ function showRun() {
   alerts.hidden = run.alerts.length === 0;
   alerts.firstElementChild.replaceChildren(...run.alerts.slice(0, 20).map((text) => element('li', text)));
   fill(find('provenance'), Object.entries(run.provenance), ([name, text]) => [element('dt', name), element('dd', text)]);
+  find('rounds-place').hidden = !isOver;
+  fill(find('rounds'), run.rounds, (text) => element('p', text));
   find('no-feed').hidden = run.activities.length > 0;
   fill(find('feed'), run.activities, activityItem);
   find('scores-place').hidden = run.scores.length === 0;

@@ -19,7 +19,7 @@ import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.algorithm.SegmentationTraining;
+import org.asyndgan.unet.SegmentationTraining;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

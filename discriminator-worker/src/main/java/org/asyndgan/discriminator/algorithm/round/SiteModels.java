@@ -1,0 +1,236 @@
+package org.asyndgan.discriminator.algorithm.round;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.nn.network.SafeTensors;
+import org.asyndgan.protocol.RoundNetwork;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteScore;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.dice.SegmentationScore;
+
+/** The folder with a site's U-Nets of one run, and their scores on its patients. I/O errors are thrown as ADG-511. Not thread-safe. */
+public final class SiteModels {
+
+    /** The text that gives the scores, and the command that predicts. */
+    public static final String SUMMARY = "README.txt";
+
+    private static final String IDENTITY = ".identity";
+
+    /** Another U-Net is recommended if its Dice exceeds the final model's by this much. */
+    private static final double CLEAR_GAIN = 0.02;
+
+    private static final List<Model> MODELS = List.of(
+            new Model(ModelFiles.FINAL, "the final model"),
+            new Model(ModelFiles.NETWORK, "the U-Net from synthetic images only"),
+            new Model(ModelFiles.OWN, "the U-Net from this site's own images"));
+
+    private final RunSettings run;
+    private final RoundData data;
+    private final Path folder;
+    private final Map<String, Optional<SegmentationScore>> testScores = new HashMap<>();
+
+    public SiteModels(RunSettings run, RoundData data, Path folder) {
+        this.run = run;
+        this.data = data;
+        this.folder = folder;
+    }
+
+    /** Marks the folder with a hash of the run file and the images. The folder of an earlier run with this name is moved aside. */
+    public void claim(String identity) {
+        try {
+            String earlier = has(IDENTITY) ? Files.readString(folder.resolve(IDENTITY)) : identity;
+            if (!earlier.equals(identity)) {
+                Files.move(folder, folder.resolveSibling(folder.getFileName() + "." + UUID.randomUUID()));
+            }
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+        write(IDENTITY, file -> Files.writeString(file, identity));
+    }
+
+    boolean has(String file) {
+        return Files.exists(folder.resolve(file));
+    }
+
+    void saveOwn(SegmentationTraining uNet) {
+        save(
+                ModelFiles.OWN,
+                uNet.file(Map.of(
+                        ModelFiles.WITHHELD_PATIENTS,
+                        Integer.toString(data.borrowed().size()))));
+    }
+
+    /** Keeps the synthetic U-Net, and returns the score that may leave the site. */
+    Optional<SiteScore> validate(RoundNetwork network) {
+        save(ModelFiles.NETWORK, network);
+        if (data.borrowed().isEmpty()) {
+            return publishable(ModelFiles.NETWORK, this::testScore, /* isOptimistic= */ false);
+        }
+        return publishable(ModelFiles.NETWORK, file -> score(file, data.withBorrowed()), /* isOptimistic= */ true);
+    }
+
+    /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
+    Optional<SiteScore> keepFinal(RoundNetwork network) {
+        save(ModelFiles.FINAL, network);
+        List<String> summary = summary(network);
+        write(SUMMARY, file -> Files.write(file, summary));
+        return publishable(ModelFiles.FINAL, this::testScore, /* isOptimistic= */ false);
+    }
+
+    /** Leaves out rare classes, because a network that finds only such a class would reveal the Dice of a few patients. */
+    private static Optional<SiteScore> publishable(
+            String file, Function<String, Optional<SegmentationScore>> scores, boolean isOptimistic) {
+        return scores.apply(file)
+                .filter(score -> !common(score).isEmpty())
+                .map(score -> new SiteScore(
+                        publishedDice(score),
+                        publishedDice(scores.apply(ModelFiles.OWN).orElseThrow()),
+                        isOptimistic,
+                        omitted(score)));
+    }
+
+    private static double publishedDice(SegmentationScore score) {
+        return Math.round(100 * score.of(common(score)).dice()) / 100.0;
+    }
+
+    private static List<String> omitted(SegmentationScore score) {
+        return score.classes().keySet().stream()
+                .filter(Predicate.not(common(score)::contains))
+                .toList();
+    }
+
+    private static List<String> common(SegmentationScore score) {
+        return score.classes().keySet().stream()
+                .filter(name -> PatientMinimum.isMetBy(score.classes().get(name).patients()))
+                .toList();
+    }
+
+    private List<String> summary(RoundNetwork network) {
+        List<String> lines = new ArrayList<>();
+        lines.add("The final model of run " + run.name() + " is in " + folder + ". The centre says that "
+                + (network.updates() > 0
+                        ? "sites have fine-tuned it (FedAvg from a synthetic start)."
+                        : "no site has fine-tuned it, so it has seen only synthetic images."));
+        List<Model> scored = MODELS.stream()
+                .filter(model -> has(model.file()) && testScore(model.file()).isPresent())
+                .toList();
+        lines.addAll(
+                scored.isEmpty()
+                        ? List.of("It has NO SCORE here, because the site has no test patient with foreground.")
+                        : scoreLines(scored));
+        Model recommended = MODELS.get(0);
+        for (Model model : scored) {
+            recommended = dice(model) > dice(recommended) + CLEAR_GAIN ? model : recommended;
+        }
+        lines.add("To segment new scans with the final model: " + command(MODELS.get(0)));
+        if (!recommended.equals(MODELS.get(0))) {
+            lines.add("On these patients, " + recommended.label() + " is BETTER: " + command(recommended));
+        }
+        return lines;
+    }
+
+    private List<String> scoreLines(List<Model> scored) {
+        int patients = testScore(ModelFiles.FINAL).orElseThrow().patients();
+        List<String> lines = new ArrayList<>();
+        lines.add("Dice on this site's " + patients + (patients == 1 ? " test patient" : " test patients")
+                + (PatientMinimum.isMetBy(patients) ? ":" : ", too few for a reliable comparison:"));
+        scored.forEach(model -> lines.add(String.format(Locale.ROOT, "  %.3f  %s", dice(model), model.label())));
+        if (!data.borrowed().isEmpty()) {
+            lines.add("The own U-Net lacks " + data.borrowed().size()
+                    + " of the training patients, who were needed to score the data set.");
+        }
+        return lines;
+    }
+
+    private String command(Model model) {
+        return "asyndgan segment --predict DIR --weights '" + folder.resolve(model.file()) + "' --out masks";
+    }
+
+    /** The lines of the {@link #SUMMARY}; empty before the final model has arrived. */
+    public List<String> summary() {
+        try {
+            return has(SUMMARY) ? Files.readAllLines(folder.resolve(SUMMARY)) : List.of();
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private double dice(Model model) {
+        return testScore(model.file()).orElseThrow().dice();
+    }
+
+    private Optional<SegmentationScore> testScore(String file) {
+        return testScores.computeIfAbsent(file, name -> score(name, data.cases()));
+    }
+
+    /** Scores the classes without the regions; empty if no test case has one. */
+    private Optional<SegmentationScore> score(String file, SiteFolder cases) {
+        if (cases.cases(Split.TEST).isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> classes = IntStream.range(1, run.classTable().classes())
+                .mapToObj(run.classTable()::name)
+                .toList();
+        try (var uNet = SegmentationTraining.finished(
+                run, SegmentationTraining.weightsIn(NetworkFile.read(folder.resolve(file)), run), data.training())) {
+            SegmentationScore score = uNet.score(TrainingSet.FINAL, new TestSet(run, List.of(cases)))
+                    .score()
+                    .of(classes);
+            return Double.isNaN(score.dice()) ? Optional.empty() : Optional.of(score);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private void save(String file, RoundNetwork network) {
+        try (var uNet = SegmentationTraining.finished(run, network.weights(), data.training())) {
+            save(file, uNet.file(Map.of()));
+        }
+    }
+
+    private void save(String name, NetworkFile network) {
+        write(name, file -> SafeTensors.write(file, network.tensors(), network.metadata()));
+    }
+
+    private void write(String name, AtomicFile.Writing writing) {
+        try {
+            PrivateFiles.write(PrivateFiles.createFolder(folder).resolve(name), writing);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private CodedException unusable(IOException cause) {
+        return new CodedException(
+                ErrorCode.STATE_FOLDER_UNUSABLE,
+                "The U-Nets in " + folder + " cannot be written or read: " + FileErrors.reason(cause)
+                        + ". Free disk space or fix the folder's permissions, and restart the worker.",
+                cause);
+    }
+
+    private record Model(String file, String label) {}
+}

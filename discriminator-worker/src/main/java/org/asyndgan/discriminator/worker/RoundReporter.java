@@ -1,0 +1,82 @@
+package org.asyndgan.discriminator.worker;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.discriminator.algorithm.round.SiteModels;
+import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.runtime.telemetry.EventType;
+import org.asyndgan.runtime.telemetry.Telemetry;
+
+/** Reports a site's rounds in its log, its health and its page, and ends its part in the run. It publishes nothing. */
+final class RoundReporter implements RoundTask.Observer {
+
+    private static final EventType ROUNDS = EventType.info("rounds").health("{activity}", "the final model");
+    private static final EventType MODEL = EventType.info("model").health("has the final model", "another run");
+    private static final EventType NO_MODEL =
+            EventType.warn("noModel").health("ended the run without a model", "another run");
+
+    private static final String WITHOUT_MODEL =
+            "The run has ended here without a final model, because it was declined or has failed, or the trainer sent nothing for "
+                    + RoundTask.MAX_SILENCE.toDays()
+                    + " days. It sends nothing to a site that was excluded when the data set was published. Ask the centre for the model and the data set, and use `asyndgan evaluate`.";
+
+    private final Telemetry telemetry;
+    private final SiteView view;
+    private final ReplyLedger ledger;
+    private final SiteModels models;
+    private final Consumer<CodedException> onFailure;
+    private final Runnable onFinish;
+    private String lastActivity = "";
+
+    RoundReporter(
+            Telemetry telemetry,
+            SiteView view,
+            ReplyLedger ledger,
+            SiteModels models,
+            Consumer<CodedException> onFailure,
+            Runnable onFinish) {
+        this.telemetry = telemetry;
+        this.view = view;
+        this.ledger = ledger;
+        this.models = models;
+        this.onFailure = onFailure;
+        this.onFinish = onFinish;
+    }
+
+    @Override
+    public void working(String activity) {
+        if (!activity.equals(lastActivity)) {
+            lastActivity = activity;
+            telemetry.event(ROUNDS).local("activity", activity).emit();
+            show("taking part", List.of("The site is " + activity + "."));
+        }
+    }
+
+    @Override
+    public void failed(CodedException error) {
+        onFailure.accept(error);
+    }
+
+    @Override
+    public void finished() {
+        List<String> summary = models.summary();
+        List<String> lines = summary.isEmpty() ? List.of(WITHOUT_MODEL) : summary;
+        lines.forEach(line -> telemetry
+                .event(summary.isEmpty() ? NO_MODEL : MODEL)
+                .local("text", line)
+                .emit());
+        show("finished", lines);
+        onFinish.run();
+    }
+
+    @Override
+    public void left() {
+        show("waiting for a run", List.of());
+    }
+
+    private void show(String state, List<String> lines) {
+        view.state(state);
+        view.rounds(new SiteView.Rounds(lines, ledger.scores(), ledger.updates()));
+    }
+}

@@ -1,0 +1,295 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.asyndgan.discriminator.algorithm.round.ReplyOutbox;
+import org.asyndgan.discriminator.algorithm.round.RoundData;
+import org.asyndgan.discriminator.algorithm.round.SiteModels;
+import org.asyndgan.discriminator.algorithm.round.SiteRounds;
+import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.fixture.TinySites;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.protocol.RoundNetwork;
+import org.asyndgan.protocol.RoundReply;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.port.SiteRoundLog;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
+import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.checkpoint.TrainingIdentity;
+import org.asyndgan.runtime.telemetry.Meters;
+import org.asyndgan.runtime.telemetry.Telemetry;
+import org.asyndgan.runtime.telemetry.WorkerHealth;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationTraining;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A site against a scripted centre, with a real audit log and real snapshots. Each call of {@link #work} is a new start. */
+class SiteRoundsTest implements SiteRoundLog {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size",
+            16,
+            "segmentation.steps",
+            30,
+            "segmentation.rounds",
+            2,
+            "segmentation.batchSize",
+            2,
+            "segmentation.width",
+            4,
+            "segmentation.depth",
+            1));
+
+    @TempDir
+    Path root;
+
+    private final ArrayDeque<RoundNetwork> networks = new ArrayDeque<>();
+    private final List<RoundReply> replies = new ArrayList<>();
+    private Runnable consent = () -> {};
+    private boolean sendsWeights = true;
+    private String state = "state";
+    private RoundData data;
+    private long now;
+
+    @Test
+    void theModelsOfAnEarlierRunWithThisNameAreKeptButNotReused() throws IOException {
+        site(3, 0);
+        models().claim("first");
+        work(0, 3);
+
+        models().claim("first");
+        assertThat(models().summary()).isNotEmpty();
+        models().claim("second");
+
+        assertThat(model(ModelFiles.OWN)).doesNotExist();
+        assertThat(root.resolve(state)).isDirectoryRecursivelyContaining("glob:**/final.safetensors");
+    }
+
+    @Test
+    void withoutAgreementItSendsTwoScoresAndNoWeightsAndStillGetsTheModel() throws IOException {
+        site(8, 5);
+        sendsWeights = false;
+
+        IntStream.rangeClosed(0, 3).forEach(this::work);
+
+        assertThat(replies).extracting(reply -> reply.score().isPresent()).containsExactly(true, false, false, true);
+        assertThat(replies).allMatch(reply -> reply.update().isEmpty());
+        assertThat(replies.get(0).score().orElseThrow().optimistic()).isFalse();
+        assertThat(SegmentationTraining.weightsIn(NetworkFile.read(model(ModelFiles.FINAL)), RUN))
+                .isEqualTo(network(3).weights());
+        assertThat(model(SiteModels.SUMMARY))
+                .content()
+                .contains("5 test patients", "segment --predict", "own images is BETTER");
+    }
+
+    @Test
+    void withFewTestPatientsItBorrowsTrainingPatientsForTheFirstScoreOnly() throws IOException {
+        site(8, 2);
+
+        work(0, 3);
+
+        assertThat(data.ownTraining()).hasSize(5);
+        assertThat(replies.get(0).score().orElseThrow().optimistic()).isTrue();
+        assertThat(replies.get(1).score()).isEmpty();
+        assertThat(model(SiteModels.SUMMARY)).content().contains("2 test patients, too few", "lacks 3");
+    }
+
+    @Test
+    void aTinySiteSendsNoScoreButFineTunes() throws IOException {
+        site(3, 0);
+
+        IntStream.of(0, 1, 3).forEach(this::work);
+
+        assertThat(replies).hasSize(3).allMatch(reply -> reply.score().isEmpty());
+        assertThat(replies.get(1).update().orElseThrow().patients()).isEqualTo(3);
+        assertThat(model(SiteModels.SUMMARY)).content().contains("NO SCORE");
+    }
+
+    @Test
+    void aCentreThatEmptiesTheTopicsGetsOnlyTheLastReplyAgain() throws IOException {
+        site(8, 5);
+        work(0, 1);
+        RoundReply last = replies.get(1);
+        replies.clear();
+
+        work(0, 1, 0, 1);
+
+        assertThat(replies).containsExactly(last);
+    }
+
+    @Test
+    void aSavedUpdateStaysAtASiteThatHasStoppedSendingWeights() throws IOException {
+        site(8, 5);
+        work(0, 1);
+        replies.remove(1);
+        sendsWeights = false;
+
+        work(0, 1);
+
+        assertThat(replies.get(1)).isEqualTo(RoundReply.empty(1, 0));
+    }
+
+    @Test
+    void aLateSiteValidatesAndSkipsToTheLatestRound() throws IOException {
+        site(8, 5);
+
+        work(0, 1, 2);
+
+        assertThat(replies)
+                .extracting(RoundReply::round, reply -> reply.update().isPresent())
+                .containsExactly(tuple(0, false), tuple(1, false), tuple(2, true));
+    }
+
+    @Test
+    void killsDoNotChangeAnyReply() throws IOException {
+        site(8, 5);
+        try (SiteRounds rounds = open()) {
+            for (int round = 0; round <= 3; round++) {
+                networks.add(network(round));
+                advance(rounds, 100);
+            }
+        }
+        List<RoundReply> undisturbed = List.copyOf(replies);
+        replies.clear();
+        state = "killed";
+
+        for (int start = 0; start < 40 && replies.size() < 4; start++) {
+            networks.clear();
+            networks.add(network(replies.size()));
+            try (SiteRounds rounds = open()) {
+                advance(rounds, 13);
+            }
+        }
+
+        assertThat(replies).isEqualTo(undisturbed);
+    }
+
+    @Test
+    void nothingIsSentOrRecordedWithoutConsent() throws IOException {
+        site(8, 5);
+        consent = () -> {
+            throw new ConsentEndedException();
+        };
+
+        assertThatThrownBy(() -> work(0)).isInstanceOf(ConsentEndedException.class);
+        assertThat(replies).isEmpty();
+        assertThat(ledger().lastRound()).isEqualTo(-1);
+    }
+
+    @Test
+    void aSilentTrainerDoesNotHoldTheSiteForEver() throws IOException {
+        site(3, 0);
+        work(0);
+        var telemetry = new Telemetry("", event -> {}, new Meters(new SimpleMeterRegistry()), new WorkerHealth());
+        try (SiteRounds rounds = open()) {
+            var task = new RoundTask(
+                    rounds,
+                    () -> now,
+                    new RoundReporter(telemetry, new SiteView(), ledger(), models(), error -> {}, () -> {}));
+            now += RoundTask.MAX_SILENCE.toNanos();
+            networks.add(network(0));
+            task.pollOnce();
+            assertThat(task.isDone()).isFalse();
+
+            now++;
+            assertThat(task.isDone()).isTrue();
+            task.finish();
+            assertThat(replies).endsWith(RoundReply.empty(3, 0));
+        }
+    }
+
+    private void work(int... sentRounds) {
+        IntStream.of(sentRounds).forEach(round -> networks.add(network(round)));
+        try (SiteRounds rounds = open()) {
+            advance(rounds, 100);
+        }
+    }
+
+    private void advance(SiteRounds rounds, int times) {
+        for (int i = 0; i < times; i++) {
+            now += SnapshotSchedule.INTERVAL.toNanos() / 9;
+            rounds.pollOnce();
+        }
+    }
+
+    private SiteRounds open() {
+        var rounds = new SiteRounds(RUN, data, models(), this, new ReplyOutbox(this, ledger(), store("replies")));
+        rounds.recover(
+                name -> new SnapshotSchedule(store(name), () -> now, new SnapshotSchedule.Observer() {}),
+                sendsWeights,
+                new KeyedRandom(new byte[32]));
+        return rounds;
+    }
+
+    private ReplyLedger ledger() {
+        return new ReplyLedger(new AuditLog(root.resolve(state), "mercy"), RUN, SiteDecisions.sha256(RUN), consent);
+    }
+
+    private SiteModels models() {
+        return new SiteModels(RUN, data, model(""));
+    }
+
+    private Path model(String file) {
+        return root.resolve(state).resolve("model").resolve(file);
+    }
+
+    private SnapshotFolder store(String name) {
+        return new SnapshotFolder(root.resolve(state).resolve(name), TrainingIdentity.of(RUN, "site"), warning -> {});
+    }
+
+    private static RoundNetwork network(int round) {
+        return new RoundNetwork(round, 0, false, round, SegmentationTraining.initialWeights(RUN.with("seed", round)));
+    }
+
+    private void site(int training, int test) throws IOException {
+        Path folder = root.resolve("mercy");
+        var manifest = new StringBuilder("file,patient,split\n");
+        for (int i = 0; i < training + test; i++) {
+            int left = i;
+            TinySites.write(
+                    folder.resolve("images/" + i + ".png"),
+                    16,
+                    16,
+                    (y, x) -> y + (x >= left && x < left + 4 ? 200 : 20));
+            TinySites.write(
+                    folder.resolve("labels/" + i + ".png"), 16, 16, (y, x) -> x >= left && x < left + 4 ? 255 : 0);
+            manifest.append(i + ".png,p" + i + (i < training ? ",train\n" : ",test\n"));
+        }
+        Files.writeString(folder.resolve("manifest.csv"), manifest);
+        data = RoundData.of(RUN, SiteFolder.open(folder), TinySites.read(folder, 16));
+    }
+
+    @Override
+    public Optional<RoundNetwork> poll(Duration wait) {
+        return Optional.ofNullable(networks.poll());
+    }
+
+    @Override
+    public int lastReply() {
+        return replies.isEmpty() ? -1 : replies.get(replies.size() - 1).round();
+    }
+
+    @Override
+    public void send(RoundReply reply, Runnable check) {
+        check.run();
+        replies.add(reply);
+    }
+}

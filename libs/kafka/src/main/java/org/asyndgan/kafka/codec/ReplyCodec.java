@@ -1,0 +1,61 @@
+package org.asyndgan.kafka.codec;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.protocol.RoundReply;
+import org.asyndgan.protocol.SiteScore;
+import org.asyndgan.schemas.ReplyMessage;
+import org.asyndgan.schemas.SiteScoreField;
+import org.asyndgan.schemas.UpdateField;
+
+record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage> {
+
+    @Override
+    public ReplyMessage encode(RoundReply reply) {
+        return new ReplyMessage(
+                reply.round(),
+                reply.revision(),
+                reply.keptModel(),
+                reply.score().map(this::encodeScore).orElse(null),
+                reply.update()
+                        .map(update -> new UpdateField(update.patients(), weights.encode(update.weights())))
+                        .orElse(null));
+    }
+
+    @Override
+    public RoundReply decode(ReplyMessage message) {
+        return new RoundReply(
+                weights.round(message.getRound()),
+                message.getRevision(),
+                Optional.ofNullable(message.getScore()).map(this::decodeScore),
+                Optional.ofNullable(message.getUpdate())
+                        .map(update ->
+                                new RoundReply.Update(update.getPatients(), weights.decode(update.getWeights()))),
+                message.getKeptModel());
+    }
+
+    private SiteScoreField encodeScore(SiteScore score) {
+        ClassTable classes = weights.run().classTable();
+        List<Integer> omitted = IntStream.range(1, classes.classes())
+                .filter(k -> score.omitted().contains(classes.name(k)))
+                .boxed()
+                .toList();
+        return new SiteScoreField(score.dice(), score.ownDice(), score.optimistic(), omitted);
+    }
+
+    private SiteScore decodeScore(SiteScoreField score) {
+        ClassTable classes = weights.run().classTable();
+        List<String> omitted = IntStream.range(1, classes.classes())
+                .filter(score.getOmitted()::contains)
+                .mapToObj(classes::name)
+                .toList();
+        return new SiteScore(score.getDice(), score.getOwnDice(), score.getOptimistic(), omitted);
+    }
+
+    @Override
+    public long payloadBytes() {
+        return weights.bytes();
+    }
+}

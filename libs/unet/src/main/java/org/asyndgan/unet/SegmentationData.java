@@ -1,0 +1,145 @@
+package org.asyndgan.unet;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.protocol.RunSettings;
+
+/**
+ * The real samples of some sites at a run's scale. Maps are keyed by site and omit sites without samples.
+ * The lists decode a sample at each access.
+ *
+ * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
+ * @param validationBySite samples for model selection; empty unless a manifest lists some
+ * @param examples tiles of the test images, for pictures in reports; scores come from a {@link TestSet}
+ */
+public record SegmentationData(
+        Map<String, List<TrainingSample>> trainingBySite,
+        Map<String, List<TrainingSample>> validationBySite,
+        Map<String, List<TrainingSample>> examples) {
+
+    /** The name of the folder for {@link #cached}, within a command's private folder. */
+    public static final String CACHE_FOLDER = "image-cache";
+
+    /**
+     * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn} into the heap.
+     *
+     * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if there are test cases, but none has any foreground
+     */
+    public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
+        return collect(run, sites, toTrainOn, site -> SiteDataset.load(site, run.classTable(), settings(run)));
+    }
+
+    /**
+     * Like {@link #load}, but keeps the images on disk, in one {@link CaseCache} per site. Only one case at a time is in
+     * the heap.
+     *
+     * @param folder receives the real images, and must hold nothing else; the caller deletes it after the last access
+     * @throws org.asyndgan.base.CodedException also ADG-412 if the disk is too small, or ADG-610 if the heap has no
+     *     room for the largest picture beside a U-Net
+     */
+    public static SegmentationData cached(
+            RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn, Path folder) {
+        for (SiteFolder site : sites) {
+            SegmentationTraining.memory(run)
+                    .plusImages(
+                            CaseMemory.of(used(site, toTrainOn), run.dataset()).reading())
+                    .require();
+        }
+        return collect(run, sites, toTrainOn, site -> new CaseCache(folder.resolve(site.name()))
+                .load(site, run.classTable(), settings(run)));
+    }
+
+    private static DatasetSettings settings(RunSettings run) {
+        return run.with("image.body", false).dataset();
+    }
+
+    private static SegmentationData collect(
+            RunSettings run,
+            List<SiteFolder> sites,
+            Collection<String> toTrainOn,
+            Function<SiteFolder, SiteDataset> loader) {
+        Map<String, List<TrainingSample>> training = new TreeMap<>();
+        Map<String, List<TrainingSample>> examples = new TreeMap<>();
+        Map<String, List<TrainingSample>> validation = new TreeMap<>();
+        for (SiteFolder site : sites) {
+            SiteDataset data = loader.apply(used(site, toTrainOn));
+            validation.put(site.name(), data.validationSamples());
+            examples.put(site.name(), data.testSamples());
+            if (data.trainSize() > 0) {
+                training.put(site.name(), windows(run, data));
+            }
+        }
+        validation.values().removeIf(List::isEmpty);
+        examples.values().removeIf(List::isEmpty);
+        if (!examples.isEmpty()
+                && LazyList.concat(examples.values()).stream().noneMatch(TrainingSample::hasForeground)) {
+            throw new DatasetException(
+                    ErrorCode.LABELS_UNUSABLE,
+                    "The labels of the test images of " + String.join(", ", examples.keySet())
+                            + " contain only background and cannot be scored. At least one must contain foreground."
+                            + " Change the split.");
+        }
+        return new SegmentationData(training, validation, examples);
+    }
+
+    private static SiteFolder used(SiteFolder site, Collection<String> toTrainOn) {
+        return toTrainOn.contains(site.name()) ? site : site.only(Set.of(Split.VALIDATION, Split.TEST));
+    }
+
+    /** The same crops as a simulated site's discriminator sees, so that neither has more of the real images. */
+    public static List<TrainingSample> windows(RunSettings run, SiteDataset site) {
+        Seed seed = new Seed(run.seed()).at(site.site()).at("windows");
+        int views = run.image().views();
+        return new LazyList<>(site.trainSize() * views, i -> site.sample(
+                        i / views,
+                        seed.at((long) site.firstSlice(i / views) * views + i % views)
+                                .value())
+                .inEightBits());
+    }
+
+    /** Estimates from picture headers the heap that {@link #load} needs: all images plus the largest case's buffers. */
+    public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
+        long kept = 0;
+        long reading = 0;
+        for (SiteFolder site : sites) {
+            CaseMemory memory = CaseMemory.of(used(site, toTrainOn), run.dataset());
+            kept += memory.kept();
+            reading = Math.max(reading, memory.reading());
+        }
+        return kept + reading;
+    }
+
+    /** The validation samples of all sites, ordered by site name. */
+    public List<TrainingSample> validation() {
+        return LazyList.concat(validationBySite.values());
+    }
+
+    public List<TrainingSample> validation(String site) {
+        return validationBySite.getOrDefault(site, List.of());
+    }
+
+    /** The training samples of all sites, ordered by site name. */
+    public List<TrainingSample> training() {
+        return LazyList.concat(trainingBySite.values());
+    }
+
+    public List<TrainingSample> training(String site) {
+        return trainingBySite.getOrDefault(site, List.of());
+    }
+}

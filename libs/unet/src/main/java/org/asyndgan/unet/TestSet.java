@@ -1,0 +1,72 @@
+package org.asyndgan.unet;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.base.Progress;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.unet.dice.PatientScore;
+import org.asyndgan.unet.dice.SegmentationScorer;
+
+/**
+ * The held-out real cases that all U-Nets of a comparison are scored on. They are read from the user's files each time.
+ *
+ * @param sites the sites, of which only the test cases are used
+ */
+public record TestSet(RunSettings run, List<SiteFolder> sites) {
+
+    /** The region of all classes together, such as the whole tumour; scored if there are several classes. */
+    public static final String FOREGROUND = "foreground";
+
+    /** Scores a network against the label files, on their own grid and per patient. */
+    UNetScore score(TrainingSet trainedOn, int samples, Segmenter segmenter) {
+        Map<String, List<PatientScore>> bySite = new TreeMap<>();
+        for (SiteFolder site : sites) {
+            SegmentationScorer alone = scorer(run);
+            LabelReader labels = LabelReader.of(site);
+            Progress.forEach("test cases of " + site.name(), site.cases(Split.TEST), files -> {
+                LoadedCase loaded =
+                        LoadedCase.read(site, files, labels, run.image().plane());
+                Scan scan = loaded.scan();
+                alone.add(
+                        files.group(),
+                        loaded.classes(run.classTable()),
+                        loaded.unlabelled(run.classTable()),
+                        segmenter.predict(scan),
+                        scan.slices(),
+                        scan.spacing());
+            });
+            if (!site.cases(Split.TEST).isEmpty()) {
+                bySite.put(site.name(), alone.patients());
+            }
+        }
+        return UNetScore.of(trainedOn, samples, bySite);
+    }
+
+    /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */
+    static SegmentationScorer scorer(RunSettings run) {
+        ClassTable table = run.classTable();
+        Map<String, Set<Integer>> targets = new LinkedHashMap<>();
+        IntStream.range(1, table.classes()).forEach(k -> targets.put(table.name(k), Set.of(k)));
+        int classes = targets.size();
+        run.image()
+                .regionValues()
+                .forEach((name, values) -> targets.putIfAbsent(
+                        name, values.stream().map(table.values()::indexOf).collect(Collectors.toSet())));
+        Set<Integer> foreground = IntStream.range(1, table.classes()).boxed().collect(Collectors.toSet());
+        if (!targets.containsValue(foreground)) {
+            targets.putIfAbsent(FOREGROUND, foreground);
+        }
+        return new SegmentationScorer(targets, classes);
+    }
+}

@@ -1,0 +1,78 @@
+package org.asyndgan.unet.dice;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The segmentation results of one test patient. It has no id, but is patient data and is never published.
+ *
+ * @param targets the result of each class and then each region, by name
+ * @param classes the number of leading targets that are classes
+ */
+public record PatientScore(Map<String, Result> targets, int classes) {
+
+    public PatientScore {
+        targets = Collections.unmodifiableMap(new LinkedHashMap<>(targets));
+    }
+
+    /** Averages over one or more patients with the same targets. */
+    public static SegmentationScore mean(List<PatientScore> patients) {
+        PatientScore first = patients.get(0);
+        Map<String, SegmentationScore> all = new LinkedHashMap<>();
+        for (String name : first.targets.keySet()) {
+            all.put(
+                    name,
+                    meanOfTarget(
+                            patients.stream().map(one -> one.targets.get(name)).toList()));
+        }
+        return SegmentationScore.over(
+                patients.size(), all.values().stream().limit(first.classes).toList(), all);
+    }
+
+    private static SegmentationScore meanOfTarget(List<Result> byPatient) {
+        Result all = Result.of(byPatient);
+        return new SegmentationScore(
+                (int) byPatient.stream().filter(Result::hasGroundTruth).count(),
+                SegmentationScore.mean(byPatient, Result::dice),
+                SegmentationScore.mean(byPatient, one -> one.pixels.sensitivity()),
+                SegmentationScore.mean(byPatient, one -> one.pixels.specificity()),
+                all.hd95,
+                all.dice(),
+                Map.of());
+    }
+
+    /** The results of the classes, without the regions. */
+    public List<Result> ofClasses() {
+        return targets.values().stream().limit(classes).toList();
+    }
+
+    /** Whether any class is annotated. */
+    public boolean hasGroundTruth() {
+        return ofClasses().stream().anyMatch(Result::hasGroundTruth);
+    }
+
+    /** The result for one class or region. */
+    public record Result(ConfusionMatrix pixels, double hd95) {
+
+        /** The Dice score; NaN if the target is neither annotated nor predicted. */
+        public double dice() {
+            return pixels.dice();
+        }
+
+        public boolean hasGroundTruth() {
+            return !Double.isNaN(pixels.sensitivity());
+        }
+
+        /** Pools the pixels and averages the distances. */
+        static Result of(List<Result> parts) {
+            return new Result(
+                    parts.stream()
+                            .map(Result::pixels)
+                            .reduce(ConfusionMatrix::plus)
+                            .orElseThrow(),
+                    SegmentationScore.mean(parts, Result::hd95));
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package org.asyndgan.segmentation.algorithm;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.protocol.RoundNetwork;
+import org.asyndgan.protocol.RoundReply;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteScore;
+import org.asyndgan.protocol.port.TrainerRoundLog;
+import org.asyndgan.unet.FederatedAverage;
+import org.asyndgan.unet.SegmentationTraining;
+
+/**
+ * The trainer's part of the rounds: the sites validate the synthetic U-Net, fine-tune it, and get the final model.
+ * This is FedAvg from a synthetic start.
+ *
+ * <p>A round ends when all awaited sites have replied, or at its deadline. The topics hold all state, so a restarted
+ * trainer continues with the same weights, and with a new deadline. Not thread-safe.
+ */
+public final class RoundCoordinator {
+
+    /** The share of the synthetic weights in the start if the data set is poor; the rest is random (Ash and Adams 2020). */
+    private static final double SHRUNK_SHARE = 0.3;
+
+    private final RunSettings run;
+    private final TrainerRoundLog log;
+    private final Duration deadline;
+    private final LongSupplier nanoTime;
+    private final Consumer<String> warnings;
+    private final Map<SiteId, SiteReplies> replies = new HashMap<>();
+
+    private RoundNetwork synthetic;
+    private RoundNetwork current;
+    private Map<SiteId, Integer> members = Map.of();
+    private long beganAt;
+    private boolean isDone;
+
+    /** Creates a coordinator that reports late sites and rejected weights to {@code warnings}. Call {@link #start} next. */
+    public RoundCoordinator(
+            RunSettings run, TrainerRoundLog log, Duration deadline, LongSupplier nanoTime, Consumer<String> warnings) {
+        this.run = run;
+        this.log = log;
+        this.deadline = deadline;
+        this.nanoTime = nanoTime;
+        this.warnings = warnings;
+    }
+
+    /** Reads the sites' verdict on a revision of the data set, without sending anything. */
+    public static DatasetValidation validationIn(TrainerRoundLog log, int revision) {
+        Map<SiteId, SiteReplies> replies = new TreeMap<>();
+        log.readReplies((site, reply) -> {
+            if (reply.round() == RoundNetwork.VALIDATION) {
+                replies.computeIfAbsent(site, first -> new SiteReplies()).add(reply, revision);
+            }
+        });
+        return new DatasetValidation(replies.values().stream()
+                .flatMap(site -> site.scores.values().stream())
+                .toList());
+    }
+
+    /** Starts or resumes the rounds for the weights [P] that were trained on this revision of the data set. */
+    public void start(FloatTensor weights, int revision) {
+        synthetic = new RoundNetwork(RoundNetwork.VALIDATION, revision, /* shrunk= */ false, 0, weights);
+        RoundNetwork latest = log.latestNetwork().orElse(synthetic);
+        if (latest.revision() == revision) {
+            begin(latest);
+        } else {
+            warnings.accept(
+                    "The run's rounds were for an earlier revision of the data set, and the sites do not repeat them.");
+            current = synthetic;
+            isDone = true;
+        }
+    }
+
+    private void begin(RoundNetwork network) {
+        log.publish(network);
+        current = network;
+        beganAt = nanoTime.getAsLong();
+    }
+
+    /** Reads new replies, and ends the round if it is complete or overdue. Otherwise it waits briefly. */
+    public void pollOnce() {
+        log.readReplies((site, reply) -> {
+            repliesOf(site).add(reply, synthetic.revision());
+            boolean hasLeft = reply.round() == run.finalRound() && reply.keptModel() == RoundReply.NO_MODEL;
+            repliesOf(site)
+                    .updates
+                    .headMap(hasLeft ? reply.round() : current.round())
+                    .clear();
+        });
+        members = log.members();
+        if (!awaited().isEmpty() && nanoTime.getAsLong() - beganAt < deadline.toNanos()) {
+            log.awaitReplies();
+            return;
+        }
+        awaited()
+                .forEach(site -> warnings.accept("Site " + site + " has missed the deadline for "
+                        + RoundNetwork.describe(current.round(), run) + "."));
+        isDone = current.round() == run.finalRound();
+        if (!isDone) {
+            begin(current.round() == RoundNetwork.VALIDATION ? afterValidation() : averaged());
+        }
+    }
+
+    private SiteReplies repliesOf(SiteId site) {
+        return replies.computeIfAbsent(site, first -> new SiteReplies());
+    }
+
+    /** The sites that the round waits for. One that has missed a round is awaited only if no other has sent weights, until it has caught up. */
+    public List<SiteId> awaited() {
+        List<SiteId> present = repliedIn(current.round() - 1);
+        List<SiteId> awaited = new ArrayList<>(lacksUpdate() ? members.keySet() : present);
+        awaited.removeAll(repliedIn(current.round()));
+        return isDone ? List.of() : awaited;
+    }
+
+    private boolean lacksUpdate() {
+        return current.round() < run.finalRound()
+                && members.keySet().stream()
+                        .noneMatch(site -> repliesOf(site).updates.containsKey(current.round()));
+    }
+
+    private List<SiteId> repliedIn(int round) {
+        return members.keySet().stream()
+                .filter(site -> repliesOf(site).lastRound >= round)
+                .toList();
+    }
+
+    private RoundNetwork afterValidation() {
+        boolean isPoor = result().validation().isPoor();
+        FloatTensor weights = isPoor
+                ? current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run))
+                : current.weights();
+        return new RoundNetwork(1, current.revision(), isPoor, 0, weights);
+    }
+
+    private RoundNetwork averaged() {
+        List<RoundReply.Update> updates = members.keySet().stream()
+                .flatMap(site -> acceptedUpdate(site).stream())
+                .toList();
+        int next = current.round() + 1;
+        int total = current.updates() + updates.size();
+        if (next == run.finalRound() && total == 0) {
+            return new RoundNetwork(next, current.revision(), /* shrunk= */ false, 0, synthetic.weights());
+        }
+        return new RoundNetwork(
+                next,
+                current.revision(),
+                current.shrunk(),
+                total,
+                updates.isEmpty()
+                        ? current.weights()
+                        : FederatedAverage.of(FederatedAverage.clipped(updates, current.weights())));
+    }
+
+    /** A site cannot claim more patients than it has images, for which it had to share masks. */
+    private Optional<RoundReply.Update> acceptedUpdate(SiteId site) {
+        RoundReply.Update update = repliesOf(site).updates.remove(current.round());
+        if (update == null) {
+            return Optional.empty();
+        }
+        if (!FederatedAverage.isReachable(update.weights(), current, run)) {
+            warnings.accept("The weights of site " + site + " in round " + current.round()
+                    + " are left out, because they are not finite, or further off than its steps can lead.");
+            return Optional.empty();
+        }
+        return Optional.of(new RoundReply.Update(Math.min(update.patients(), members.get(site)), update.weights()));
+    }
+
+    public boolean isDone() {
+        return isDone;
+    }
+
+    /** The network of the current round. */
+    public RoundNetwork network() {
+        return current;
+    }
+
+    public RoundResult result() {
+        Map<String, Integer> sent = new TreeMap<>();
+        members.keySet().forEach(site -> sent.put(site.slug(), repliesOf(site).sentUpdates));
+        // After an erasure, the sites have scored and kept another final model than this one.
+        long checksum = current.checksum();
+        List<String> absent = members.keySet().stream()
+                .filter(site -> repliesOf(site).keptModel != checksum)
+                .map(SiteId::slug)
+                .toList();
+        Map<String, SiteScore> finalScores = scoresIn(run.finalRound());
+        absent.forEach(finalScores::remove);
+        return new RoundResult(
+                scoresIn(RoundNetwork.VALIDATION), finalScores, sent, current.updates(), current.shrunk(), absent);
+    }
+
+    private Map<String, SiteScore> scoresIn(int round) {
+        Map<String, SiteScore> scores = new TreeMap<>();
+        for (SiteId site : members.keySet()) {
+            Optional.ofNullable(repliesOf(site).scores.get(round)).ifPresent(score -> scores.put(site.slug(), score));
+        }
+        return scores;
+    }
+
+    /** What one site has replied, by round. */
+    private static final class SiteReplies {
+        final Map<Integer, SiteScore> scores = new HashMap<>();
+        final NavigableMap<Integer, RoundReply.Update> updates = new TreeMap<>();
+        int lastRound = -1;
+        int sentUpdates;
+        long keptModel = RoundReply.NO_MODEL;
+
+        /** Ignores a repeated reply, and the content of one for another revision of the data set. */
+        void add(RoundReply reply, int revision) {
+            if (reply.round() > lastRound && reply.revision() == revision) {
+                reply.score().ifPresent(score -> scores.put(reply.round(), score));
+                reply.update().ifPresent(update -> updates.put(reply.round(), update));
+                keptModel = reply.keptModel();
+                sentUpdates += reply.update().isPresent() ? 1 : 0;
+            }
+            lastRound = Math.max(lastRound, reply.round());
+        }
+    }
+}

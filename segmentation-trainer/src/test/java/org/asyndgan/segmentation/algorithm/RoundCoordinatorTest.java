@@ -1,0 +1,247 @@
+package org.asyndgan.segmentation.algorithm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.protocol.RoundNetwork;
+import org.asyndgan.protocol.RoundReply;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteScore;
+import org.asyndgan.protocol.port.TrainerRoundLog;
+import org.asyndgan.unet.SegmentationTraining;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two scripted sites, whose updates add a constant to every weight. */
+class RoundCoordinatorTest implements TrainerRoundLog {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size",
+            16,
+            "segmentation.steps",
+            1,
+            "segmentation.rounds",
+            2,
+            "segmentation.batchSize",
+            2,
+            "segmentation.width",
+            4,
+            "segmentation.depth",
+            1));
+    private static final SiteId A = new SiteId("a");
+    private static final SiteId B = new SiteId("b");
+    private static final Duration DEADLINE = Duration.ofHours(1);
+    private static final double UNIT = 1e-3;
+
+    private final FloatTensor synthetic = constant(1);
+    private final Map<SiteId, Integer> members = new TreeMap<>(Map.of(A, 30, B, 30));
+    private final List<RoundNetwork> networks = new ArrayList<>();
+    private final List<Map.Entry<SiteId, RoundReply>> replies = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private RoundCoordinator coordinator;
+    private int delivered;
+    private long now;
+
+    @BeforeEach
+    void restart() {
+        delivered = 0;
+        coordinator = new RoundCoordinator(RUN, this, DEADLINE, () -> now, warnings::add);
+        coordinator.start(synthetic, 0);
+    }
+
+    @Test
+    void aSiteWithoutWeightsDoesNotEndTheRoundsForALateOne() {
+        reply(A, RoundReply.empty(0, 0));
+        passDeadline();
+
+        reply(A, RoundReply.empty(1, 0));
+
+        assertThat(coordinator.awaited()).containsExactly(B);
+    }
+
+    @Test
+    void aSiteThatLeavesIsNeitherAwaitedNorAveraged() {
+        validate(0.8);
+        update(B, 30, 8);
+        reply(B, RoundReply.empty(3, 0));
+        update(A, 10, 4);
+
+        assertThat(change()).isCloseTo(4, within(0.01));
+        assertThat(coordinator.awaited()).containsExactly(A);
+    }
+
+    @Test
+    void shortensAChangeToTwiceTheMedian() {
+        validate(0.8);
+        update(A, 10, 1);
+        update(B, 10, 9);
+
+        assertThat(change()).isCloseTo(1.5, within(0.01));
+    }
+
+    @Test
+    void averagesByPatientsAndCountsARepeatedReplyOnceThroughARestart() {
+        validate(0.8);
+        update(A, 10, 4);
+        update(A, 10, -4);
+        restart();
+        update(B, 30, 8);
+
+        // (10 · 4 + 30 · 8) / 40
+        assertThat(change()).isCloseTo(7, within(0.01));
+        assertThat(coordinator.result().sentUpdates()).isEqualTo(Map.of("a", 1, "b", 1));
+    }
+
+    @Test
+    void aSiteCountsWithNoMorePatientsThanImages() {
+        validate(0.8);
+        update(A, 30, 4);
+        update(B, Integer.MAX_VALUE, 8);
+
+        assertThat(change()).isCloseTo(6, within(0.01));
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {Double.NaN, Double.POSITIVE_INFINITY, 1e41, 500})
+    void leavesOutWeightsThatAreNotFiniteOrFarOff(double change) {
+        validate(0.8);
+        update(A, 10, 4);
+        update(B, 30, change);
+
+        assertThat(change()).isCloseTo(4, within(0.01));
+        assertThat(warnings).singleElement().asString().contains("site b in round 1");
+    }
+
+    @Test
+    void leavesOutASiteThatIsRevokedAfterItsReply() {
+        validate(0.8);
+        update(B, 30, 8);
+        members.remove(B);
+        update(A, 10, 4);
+
+        assertThat(change()).isCloseTo(4, within(0.01));
+    }
+
+    @Test
+    void anAbsentSiteCostsOneDeadline() {
+        reply(A, RoundReply.empty(0, 0));
+        assertThat(coordinator.awaited()).containsExactly(B);
+
+        passDeadline();
+        update(A, 10, 4);
+        update(A, 10, 1);
+        reply(
+                A,
+                new RoundReply(
+                        3,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        coordinator.network().checksum()));
+
+        assertThat(coordinator.isDone()).isTrue();
+        assertThat(change()).isCloseTo(5, within(0.01));
+        assertThat(String.join(" ", coordinator.result().warnings())).contains("UNVALIDATED", "final model: b.");
+    }
+
+    @Test
+    void aSiteThatHasCaughtUpIsAwaitedAgain() {
+        reply(A, RoundReply.empty(0, 0));
+        passDeadline();
+        reply(B, RoundReply.empty(0, 0));
+        update(A, 10, 4);
+
+        assertThat(coordinator.network().round()).isEqualTo(1);
+        assertThat(coordinator.awaited()).containsExactly(B);
+    }
+
+    @Test
+    void aPoorStartIsShrunkButNeverBecomesTheFinalModel() {
+        validate(0.1);
+        assertThat(coordinator.network().weights().at(0))
+                .isCloseTo(
+                        0.3f + 0.7f * SegmentationTraining.initialWeights(RUN).at(0), within(1e-6f));
+
+        passDeadline();
+        passDeadline();
+
+        assertThat(coordinator.network()).isEqualTo(new RoundNetwork(3, 0, false, 0, synthetic));
+    }
+
+    @Test
+    void theScoresOfAnEarlierRevisionDoNotValidateALaterOne() {
+        validate(0.8);
+
+        delivered = 0;
+        assertThat(RoundCoordinator.validationIn(this, 0).isValidated()).isTrue();
+        delivered = 0;
+        assertThat(RoundCoordinator.validationIn(this, 1)).isEqualTo(DatasetValidation.NONE);
+    }
+
+    private void passDeadline() {
+        now += DEADLINE.toNanos();
+        coordinator.pollOnce();
+    }
+
+    private void validate(double dice) {
+        List.of(A, B)
+                .forEach(site -> reply(
+                        site,
+                        new RoundReply(
+                                0, 0, Optional.of(new SiteScore(dice, 0.8, false, List.of())), Optional.empty())));
+    }
+
+    private void update(SiteId site, int patients, double change) {
+        RoundNetwork sent = coordinator.network();
+        var update = new RoundReply.Update(patients, sent.weights().plus(1, constant(change * UNIT)));
+        reply(site, new RoundReply(sent.round(), 0, Optional.empty(), Optional.of(update)));
+    }
+
+    private void reply(SiteId site, RoundReply reply) {
+        replies.add(Map.entry(site, reply));
+        coordinator.pollOnce();
+    }
+
+    private double change() {
+        return (latestNetwork().orElseThrow().weights().at(0) - synthetic.at(0)) / UNIT;
+    }
+
+    private static FloatTensor constant(double value) {
+        return FloatTensor.generate(i -> value, RUN.uNet().parameterCount());
+    }
+
+    @Override
+    public Map<SiteId, Integer> members() {
+        return new TreeMap<>(members);
+    }
+
+    @Override
+    public Optional<RoundNetwork> latestNetwork() {
+        return networks.stream().reduce((earlier, later) -> later);
+    }
+
+    @Override
+    public void publish(RoundNetwork network) {
+        networks.add(network);
+    }
+
+    @Override
+    public void readReplies(BiConsumer<SiteId, RoundReply> consumer) {
+        replies.subList(delivered, replies.size()).forEach(reply -> consumer.accept(reply.getKey(), reply.getValue()));
+        delivered = replies.size();
+    }
+
+    @Override
+    public void awaitReplies() {}
+}
