@@ -100,7 +100,7 @@ public final class SitePurge {
             removeIfMarked(
                     folder.resolve("site-" + site),
                     "run.json",
-                    "the denoiser, the discriminator and the snapshots of run " + folder.getFileName());
+                    "the U-Net's snapshots, the denoiser and the discriminator of run " + folder.getFileName());
             removeIfMarked(
                     folder.resolve("results"), MARKER, "an evaluation's U-Nets, real images and scores per patient");
             if (DryRun.mayHaveWritten(folder)) {
