@@ -24,8 +24,8 @@ public record MemorisationCheck(
     /** The limit of the gap plus its standard error. */
     public static final double MAX_GAP = 0.18;
 
-    /** The same with fewer than five patients in a half, where an attack on the halves' mean has exceeded their own gap. */
-    private static final double MAX_GAP_OF_SMALL_SITE = 0.10;
+    /** The same with fewer than five patients in a half, where an attack on the halves' mean has reached almost twice their own gap. */
+    private static final double MAX_GAP_OF_SMALL_SITE = 0.07;
 
     /** A site with fewer patients always has the lower limit. */
     public static final int MIN_PATIENTS_OF_USUAL_LIMIT = PatientSplit.HALVES * PatientMinimum.COUNT;

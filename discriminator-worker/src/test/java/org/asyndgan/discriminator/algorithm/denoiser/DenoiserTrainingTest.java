@@ -80,7 +80,7 @@ class DenoiserTrainingTest {
         frames.addAll(Collections.nCopies(5, SmallSite.patient(0)));
 
         assertThat(plan(RUN, frames).split().smallerHalf()).isLessThan(4);
-        assertThat(DenoiserTraining.completed(plan(RUN, frames)).description()).contains("sum 0.10");
+        assertThat(DenoiserTraining.completed(plan(RUN, frames)).description()).contains("sum 0.07");
         assertThat(DenoiserTraining.completed(plan(RUN, patients(30))).description())
                 .contains("sum 0.18");
     }
@@ -374,9 +374,9 @@ class DenoiserTrainingTest {
     @Test
     void aSiteWithFewerThanTenPatientsHasALowerLimit() {
         assertThat(DenoiserTraining.completed(plan(RUN, patients(9))).description())
-                .contains("limit of their sum 0.10");
-        assertThat(new MemorisationCheck(Mean.of(0.13), 1, 0, 0, 0, 4).passes()).isFalse();
-        assertThat(check(Mean.of(0.13), 1).passes()).isTrue();
+                .contains("limit of their sum 0.07");
+        assertThat(new MemorisationCheck(Mean.of(0.08), 1, 0, 0, 0, 4).passes()).isFalse();
+        assertThat(check(Mean.of(0.08), 1).passes()).isTrue();
     }
 
     @Test
