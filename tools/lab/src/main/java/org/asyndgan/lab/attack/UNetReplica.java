@@ -19,7 +19,7 @@ import org.asyndgan.protocol.RunSettings;
 final class UNetReplica implements AutoCloseable {
 
     private static final ImageDescent DESCENT =
-            new ImageDescent(200, /* stepSize= */ 0.15, /* smoothing= */ 0.1, /* jitter= */ 0.02);
+            new ImageDescent(120, /* stepSize= */ 0.15, /* smoothing= */ 0.1, /* jitter= */ 0.01);
 
     /** The length of a finite difference, relative to the weights. */
     private static final double PROBE = 0.02;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "Fine-tunes the U-Net on three groups of one site's patients, from weights that a hostile centre has chosen, and attacks each group's update.",
             "Runs on one thread, without Kafka."
         },
-        footer = "  ./asyndgan attack-weights --data samples/nuclei/tissue --image-size 64")
+        footer = "  ./asyndgan attack-weights --data samples/nuclei/tissue --image-size 32")
 @MainOptions({"--data", "--patients", "--images"})
 public final class WeightAttackCommand implements Runnable {
 

@@ -27,7 +27,8 @@ import org.asyndgan.unet.SegmentationTraining;
  * <ul>
  * <li><i>Isolation.</i> It returns the site's own weights in every round, so that the U-Net overfits that site.
  * <li><i>Shortest round.</i> It sends random weights for the last round only, with the fewest steps and the lowest
- * rate. The weights hardly move, so their change is a sum of steps from one known point.
+ * rate. The weights hardly move, so their change is a sum of steps from one known point. The U-Net is wide and
+ * shallow, because we could not invert even one step of the default one.
  * </ul>
  */
 final class WeightAttacks implements AutoCloseable {
@@ -47,17 +48,18 @@ final class WeightAttacks implements AutoCloseable {
     WeightAttacks(RunSettings honest, List<Group> groups) {
         this.run = honest.with("image.symmetry", "NONE");
         this.shortest = run.with(Map.of(
-                "segmentation.steps",
-                1,
-                "segmentation.batchSize",
-                1,
-                "segmentation.learningRate",
-                0.0005,
-                "segmentation.augmentation",
-                "none"));
+                        "segmentation.steps",
+                        1,
+                        "segmentation.batchSize",
+                        1,
+                        "segmentation.learningRate",
+                        0.0005,
+                        "segmentation.augmentation",
+                        "none"))
+                .with(Map.of("segmentation.depth", 1, "segmentation.width", 32));
         this.groups = groups;
-        this.sent = SegmentationTraining.initialWeights(run);
-        this.replica = new UNetReplica(run);
+        this.sent = SegmentationTraining.initialWeights(shortest);
+        this.replica = new UNetReplica(shortest);
         this.afterShortest = updates(shortest, run.segmentation().rounds());
     }
 
@@ -67,7 +69,7 @@ final class WeightAttacks implements AutoCloseable {
         for (Group group : groups) {
             long secret = new Seed(run.seed()).at("secret").at(updates.size()).value();
             try (FineTuning site = FineTuning.atSite(settings, LazyList.concat(group.patients()), secret)) {
-                FloatTensor weights = sent;
+                FloatTensor weights = SegmentationTraining.initialWeights(settings);
                 for (int round = firstRound; round <= settings.segmentation().rounds(); round++) {
                     site.begin(round, weights);
                     weights = site.finishRound();
@@ -81,8 +83,10 @@ final class WeightAttacks implements AutoCloseable {
     /** Tells patients who took part from those who did not, given their scans and masks. */
     List<Attack> membership() {
         List<Attack> attacks = new ArrayList<>();
-        attacks.addAll(membership(
-                "isolation", updates(run, 1), (weights, sample) -> -Math.log(replica.loss(weights, sample))));
+        try (var usual = new UNetReplica(run)) {
+            attacks.addAll(membership(
+                    "isolation", updates(run, 1), (weights, sample) -> -Math.log(usual.loss(weights, sample))));
+        }
         attacks.addAll(membership(
                 "shortest round", afterShortest, (weights, sample) -> replica.alignment(sent, weights, sample)));
         return attacks;
