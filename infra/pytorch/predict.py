@@ -24,7 +24,10 @@ def load(path):
     with open(path, "rb") as file:
         header = json.loads(file.read(int.from_bytes(file.read(8), "little")))
         data = bytearray(file.read())
-    run = json.loads(header.pop("__metadata__")["run"])
+    metadata = header.pop("__metadata__")
+    run = json.loads(metadata["run"])
+    if "legend" in metadata:  # a hospital's own label values
+        run["image"]["labels"] = json.loads(metadata["legend"])["values"]
     return {name: torch.frombuffer(data[slice(*entry["data_offsets"])], dtype=torch.float32).reshape(entry["shape"])
             for name, entry in header.items()}, run
 

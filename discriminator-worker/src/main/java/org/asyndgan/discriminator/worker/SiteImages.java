@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -18,9 +17,11 @@ import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.protocol.RunSettings;
@@ -38,7 +39,8 @@ import org.slf4j.LoggerFactory;
  * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
  * @param smallest the training case with the lowest resolution
  */
-record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest, SiteFolder cases) {
+record SiteImages(
+        RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest, SiteFolder cases, LabelLegend legend) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
@@ -93,6 +95,10 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             FineTuning.memory(run).require();
         }
         SiteFolder folder = cases.numberedAs(run.classTable());
+        Optional<String> conflict = run.classTable().conflictWith(folder);
+        if (conflict.isPresent() && !properties.accepted().contains(WarningCode.CLASS_NAMES)) {
+            throw SettingsException.refused(conflict.get());
+        }
         DatasetFolder alone = new DatasetFolder(Path.of(properties.data()), List.of(folder));
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
         channels.findings().forEach(finding -> LOG.warn("{}", finding));
@@ -103,7 +109,10 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         InspectedSite read =
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
         SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
-        requireSameMeaning(run, folder, dataset, properties.accepted());
+        requireSameMeaning(run, dataset);
+        List<Warning> differences = run.conventions().compare(read.summary().profile());
+        differences.forEach(warning -> LOG.warn("{}", warning));
+        Warning.requireAccepted(differences, properties.accepted());
         if (run.image().symmetry().compareTo(read.summary().profile().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
         }
@@ -113,7 +122,13 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.accepted());
-        return new SiteImages(run, dataset, progress.heapBytes(), progress.smallest(), folder);
+        return new SiteImages(
+                run,
+                dataset,
+                progress.heapBytes(),
+                progress.smallest(),
+                folder,
+                LabelLegend.of(run.classTable(), read.summary()));
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */
@@ -124,8 +139,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     }
 
     /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */
-    private static void requireSameMeaning(
-            RunSettings run, SiteFolder folder, SiteDataset dataset, Set<WarningCode> accepted) {
+    private static void requireSameMeaning(RunSettings run, SiteDataset dataset) {
         if (!dataset.missingChannels().isEmpty() && run.generator().siteCode() > 0) {
             throw new CodedException(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
@@ -136,10 +150,6 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             throw new CodedException(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
                     "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with --generator-site-code 0.");
-        }
-        Optional<String> conflict = run.classTable().conflictWith(folder);
-        if (conflict.isPresent() && !accepted.contains(WarningCode.CLASS_NAMES)) {
-            throw SettingsException.refused(conflict.get());
         }
     }
 

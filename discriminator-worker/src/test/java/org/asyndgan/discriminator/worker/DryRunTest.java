@@ -35,7 +35,7 @@ class DryRunTest {
         String summary = run(Map.of("asyndgan.site.send-real-scores", true, "asyndgan.site.withhold-denoiser", true));
 
         assertThat(summary)
-                .contains("; manifest.csv does not name a patient for each.")
+                .contains("40 images of 40 patients")
                 .contains("It also sends the losses", "send-real-scores")
                 .contains("no formal privacy guarantee");
     }

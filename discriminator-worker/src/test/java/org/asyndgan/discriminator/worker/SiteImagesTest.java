@@ -59,6 +59,8 @@ class SiteImagesTest {
     @TempDir
     Path folder;
 
+    private List<String> accepted = List.of("all");
+
     @BeforeEach
     void writeSite() throws IOException {
         for (int i = 0; i < 2; i++) {
@@ -69,6 +71,18 @@ class SiteImagesTest {
         Files.writeString(folder.resolve("data/manifest.csv"), "file,split\ndoe-0,train\ndoe-1,train\n");
         new DatasetJson(Map.of(0, "T1"), Map.of("background", List.of(0), "lesion", List.of(1)))
                 .writeTo(folder.resolve("data"), 2, ".nii", List.of());
+    }
+
+    @Test
+    void refusesARunWhoseClassesHaveAnotherScale() {
+        accepted = List.of();
+        RunSettings same = RUN.with("image.classProfiles", List.of("1: size=7~1 width=6~1 x=0.5~0 y=0.5~0"));
+        RunSettings larger = RUN.with(Map.of(
+                "image.spacing", 3.0, "image.classProfiles", List.of("1: size=21~3 width=18~3 x=0.5~0 y=0.5~0")));
+
+        assertThat(read(same, 0).legend().values()).containsExactly(0, 1);
+        assertThatThrownBy(() -> read(larger, 0))
+                .hasMessageContainingAll("times as small", "--accept spacing-units", "ADG-220");
     }
 
     @Test
@@ -194,7 +208,7 @@ class SiteImagesTest {
                 "mercy",
                 folder.resolve("data").toString(),
                 null,
-                List.of("all"),
+                accepted,
                 withholdsBody,
                 false,
                 false,

@@ -25,6 +25,7 @@ import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
@@ -244,7 +245,7 @@ class SiteRoundsTest implements SiteRoundLog {
     }
 
     private SiteModels models() {
-        return new SiteModels(RUN, data, model(""));
+        return new SiteModels(RUN, data, new LabelLegend(List.of(0, 7), List.of()), model(""));
     }
 
     private Path model(String file) {

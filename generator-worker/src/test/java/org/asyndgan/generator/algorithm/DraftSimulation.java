@@ -171,8 +171,9 @@ class DraftSimulation {
                 .hasSize(isTaught ? 0 : 1);
     }
 
-    @Test
-    void namesTheWayOutBeforeTheMasksArriveIfNoSiteHasADenoiser() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void namesTheWayOutBeforeTheMasksArriveIfNoSiteHasADenoiser(boolean declines) {
         for (Site site : List.of(bright, dark)) {
             site.hasDenoiser = false;
             sites.add(site);
@@ -181,7 +182,7 @@ class DraftSimulation {
         restart();
         loop.pollOnce();
 
-        dark.present(Participation.JOINED);
+        dark.present(declines ? new Participation(ParticipationState.DECLINED, "no") : Participation.JOINED);
 
         assertThatThrownBy(loop::pollOnce).hasMessageContainingAll("--preset paper", "ADG-313");
         assertThat(log.journal().all()).isEmpty();

@@ -25,6 +25,9 @@ import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.inspect.ClassProfile;
+import org.asyndgan.imaging.inspect.ClassProfileText;
+import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
@@ -236,6 +239,13 @@ public record RunSettings(
             names.put(image.labels().get(k), image.classNames().get(k));
         }
         return new ClassTable(image.labels(), names);
+    }
+
+    /** What other data is compared with before it meets this run. */
+    public Conventions conventions() {
+        Map<Integer, ClassProfile> usual = ClassProfileText.parse(image.classProfiles());
+        usual.keySet().retainAll(image.labels());
+        return new Conventions(classTable(), dataset(), image.sourcePixels(), usual);
     }
 
     /** The name of one of the K {@link #classes}. */
@@ -480,6 +490,9 @@ public record RunSettings(
             @Help("Pixel values in the label files, one per class, background first") List<Integer> labels,
             @Help("Names of the classes, in the order of the label values") List<String> classNames,
             @Help("Unions of label values that are also scored, such as core=1+3") List<String> regions,
+            @Help(
+                            "Mean and deviation of each class's size, place and intensity at the sites, with which a hospital's data and predicted masks are compared")
+                    List<String> classProfiles,
             @Help("Plane in which volumes are sliced; NONE for pictures") Plane plane,
             @Help(
                             "Size of one pixel in training: in mm for volumes, and in the original's pixels for pictures. With 0, image.fit decides")
@@ -521,6 +534,8 @@ public record RunSettings(
                     (classNames.isEmpty() || classNames.size() == labels.size())
                             && classNames.stream().allMatch(name -> name.matches(NAME)),
                     "image.classNames must be empty or have one name of up to 60 characters per label value");
+            classProfiles = List.copyOf(classProfiles);
+            ClassProfileText.parse(classProfiles);
             regions = List.copyOf(regions);
             for (String region : regions) {
                 require(

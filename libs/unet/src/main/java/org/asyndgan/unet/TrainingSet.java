@@ -67,7 +67,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                         ErrorCode.UNKNOWN_TRAINING_SET,
                         "--train-on " + name + " is unknown. Choose from "
                                 + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
-                                + "; all selects every set, and a name such as real-sites that of every site.");
+                                + "; all selects every set, and a name such as own-sites that of every site.");
             }
         }
         return all.stream().filter(set -> names.stream().anyMatch(set::matches)).toList();
@@ -79,7 +79,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 || (kind.isPerSite() && wanted.equals(kind.prefix + "sites"));
     }
 
-    /** The name in flags and files, such as {@code real-all} or {@code asyndgan+real-cs}. */
+    /** The name in flags and files, such as {@code real-all} or {@code both-cs}. */
     public String name() {
         return kind.prefix + owner();
     }
@@ -104,14 +104,14 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         /** The pooled real images of all sites. */
         REAL_ALL("real-all", "all real images"),
         /** A site's own real images. */
-        OWN("real-", "own images"),
+        OWN("own-", "own images"),
         /** The real images of all sites, by federated averaging. */
         FEDAVG("fedavg", "FedAvg"),
 
         /** AsynDGAN's synthetic images only. */
-        ASYNDGAN("asyndgan", "synthetic images"),
+        ASYNDGAN("synthetic", "synthetic images"),
         /** A site's own images, after pre-training on AsynDGAN's. */
-        BOTH("asyndgan+real-", "both"),
+        BOTH("both-", "both"),
         /** FedAvg from a synthetic start: the U-Net of {@link #ASYNDGAN} after the rounds at the sites. */
         FINAL("final", "FedAvg from a synthetic start");
 

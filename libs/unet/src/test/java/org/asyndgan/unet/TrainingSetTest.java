@@ -12,25 +12,24 @@ class TrainingSetTest {
 
     @Test
     void isFoundByItsNameOrThatOfItsGroupInTheOrderOfTheTable() {
-        assertThat(TrainingSet.named(List.of("asyndgan+real-sites", "asyndgan", "real-sites"), TrainingSet.all(SITES)))
+        assertThat(TrainingSet.named(List.of("both-sites", "synthetic", "own-sites"), TrainingSet.all(SITES)))
                 .extracting(TrainingSet::name)
-                .containsExactly("real-cs", "real-du", "asyndgan", "asyndgan+real-cs", "asyndgan+real-du");
+                .containsExactly("own-cs", "own-du", "synthetic", "both-cs", "both-du");
     }
 
     @Test
     void baselinesPoolOnlySeveralSites() {
         assertThat(TrainingSet.baselines(SITES))
                 .extracting(TrainingSet::name)
-                .containsExactly("real-all", "real-cs", "real-du");
+                .containsExactly("real-all", "own-cs", "own-du");
         assertThat(TrainingSet.baselines(List.of("cs")))
                 .extracting(TrainingSet::name)
-                .containsExactly("real-cs");
+                .containsExactly("own-cs");
     }
 
     @Test
     void refusesAnUnknownName() {
-        assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), TrainingSet.all(SITES)))
-                .hasMessageContainingAll(
-                        "real-xx", "real-all, real-cs, real-du, fedavg, asyndgan, asyndgan+real-cs", "ADG-621");
+        assertThatThrownBy(() -> TrainingSet.named(List.of("own-xx"), TrainingSet.all(SITES)))
+                .hasMessageContainingAll("own-xx", "real-all, own-cs, own-du, fedavg, synthetic, both-cs", "ADG-621");
     }
 }

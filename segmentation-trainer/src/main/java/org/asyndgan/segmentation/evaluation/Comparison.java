@@ -23,6 +23,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RunSettings;
@@ -51,6 +52,7 @@ public final class Comparison {
     private final ResultFolder folder;
     private final SegmentationData real;
     private final TestSet test;
+    private final LabelLegend legend;
 
     /** The results of pre-training, by the sites whose validation samples have selected them. */
     private final Map<List<String>, float[]> finishedWeights = new ConcurrentHashMap<>();
@@ -72,6 +74,7 @@ public final class Comparison {
         this.run = settings.run();
         this.folder = folder;
         this.real = real;
+        this.legend = LabelLegend.of(run.classTable(), settings.summary());
         this.test = new TestSet(run, settings.data().sites());
     }
 
@@ -106,6 +109,7 @@ public final class Comparison {
     public UNetScore score(TrainingSet set, FloatTensor weights) {
         return cached(set, () -> {
             try (var uNet = SegmentationTraining.finished(run, weights, samples(set, real.training()))) {
+                save(set, uNet);
                 return evaluate(set, uNet);
             }
         });
@@ -118,8 +122,13 @@ public final class Comparison {
 
     /** Returns the file of a set's network, and trains it as {@link #score} does unless the file exists. Needs no test cases. */
     public Path network(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        Path file = folder.path().resolve(fileOf(set, NETWORK));
+        Path file = networkFile(set);
         return Files.exists(file) ? file : train(set, synthetic, steps, uNet -> file);
+    }
+
+    /** The file of a set's network, which exists once the set is scored. */
+    public Path networkFile(TrainingSet set) {
+        return folder.path().resolve(fileOf(set, NETWORK));
     }
 
     private String fileOf(TrainingSet set, String ending) {
@@ -159,10 +168,14 @@ public final class Comparison {
             } else {
                 finish(uNet, step -> steps.accept(before + step));
             }
-            NetworkFile network = uNet.file(Map.of());
-            folder.write(fileOf(set, NETWORK), file -> SafeTensors.write(file, network.tensors(), network.metadata()));
+            save(set, uNet);
             return result.apply(uNet);
         }
+    }
+
+    private void save(TrainingSet set, SegmentationTraining uNet) {
+        NetworkFile network = uNet.file(Map.of()).with(LabelLegend.METADATA, legend);
+        folder.write(fileOf(set, NETWORK), file -> SafeTensors.write(file, network.tensors(), network.metadata()));
     }
 
     private Map<String, Integer> trainingPatients() {

@@ -24,7 +24,7 @@ import org.asyndgan.protocol.RunSettings;
 public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSummary summary, boolean isRegrouped) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
-    private static final int U_NET_METHOD = 5;
+    private static final int U_NET_METHOD = 6;
 
     /** Fails with ADG-218 if a site has a reserved name, or ADG-622 if there are no training cases. */
     public ExperimentSettings {

@@ -55,7 +55,7 @@ public final class Picture {
                         : Html.note("Channels, from top to bottom: " + channels + "."));
     }
 
-    private static String element(byte[] png, String altText) {
+    static String element(byte[] png, String altText) {
         String data = Base64.getEncoder().encodeToString(png);
         return "<img alt=\"" + altText + "\" src=\"data:image/png;base64," + data + "\">";
     }

@@ -3,19 +3,28 @@ package org.asyndgan.segmentation.evaluation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 
 /**
- * A report that reads from the top: alarms, verdict, pictures, one chart, and then folded details.
+ * A report that reads from the top: alarms, the answer for each hospital, predictions, one chart, pictures, and then folded details.
  *
  * @param alarms what the reader must know before using the data set, as plain text
  * @param scores at least one, each of another training set
+ * @param measuredAtSites see {@link HospitalAnswer}
+ * @param predictions {@link PredictionExamples}, as HTML; may be empty
  * @param pictures real and synthetic images, as HTML
  * @param details {@linkplain Html#details folded sections}, which follow those about the scores
  */
 public record ResultPage(
-        String title, List<String> alarms, List<UNetScore> scores, String pictures, List<String> details) {
+        String title,
+        List<String> alarms,
+        List<UNetScore> scores,
+        Map<String, SiteScore> measuredAtSites,
+        String predictions,
+        String pictures,
+        List<String> details) {
 
     private static final String VERDICT_TERMS = "A U-Net is a neural network that segments images. Dice measures how"
             + " well its result overlaps the true mask, from 0 (not at all) to 1 (perfectly). A site is one hospital."
@@ -34,15 +43,23 @@ public record ResultPage(
         Utility utility = Utility.of(scores);
         List<String> page = new ArrayList<>();
         alarms.forEach(alarm -> page.add(Html.paragraph("alarm", alarm)));
-        page.add(Html.verdict(utility.verdict()));
+        page.add(Html.heading("Is the model better than a hospital’s own?"));
+        page.add(new HospitalAnswer(scores, measuredAtSites).html());
+        var healthy = new HealthyPatients(scores);
+        healthy.summary()
+                .ifPresent(text -> page.add(Html.note(text) + healthy.table().html()));
         page.add(Html.note(VERDICT_TERMS));
-        page.add(Html.heading("Real and synthetic images"));
         page.add(Html.paragraph("private", "This page shows real images. Do not publish it with the data set."));
-        page.add(pictures);
-        page.add(Html.heading("How well U-Nets segment real images"));
+        if (!predictions.isEmpty()) {
+            page.add(Html.heading("Predictions for test patients") + predictions);
+        }
+        page.add(Html.heading("What the synthetic data set is worth"));
+        page.add(Html.verdict(utility.verdict()));
         page.add(DiceChart.figure(scores));
         page.add(Html.note(CHART_TERMS));
         page.add(trainingSets());
+        page.add(Html.heading("Real and synthetic images"));
+        page.add(pictures);
         page.add(Html.heading("Details"));
         if (!utility.sites().isEmpty()) {
             page.add(Html.details("What each site gains or loses", utility.sitesAsHtml()));

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
-import org.asyndgan.unet.dice.PatientScore;
 
 /**
  * What a synthetic data set is worth, overall and to each site. It holds only means over patients.
@@ -120,7 +119,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     one.isOf(TrainingSet.ASYNDGAN) ? "-" : one.minusAsyndgan.text(3)));
         }
         return new TextTable(
-                List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus asyndgan"), rows);
+                List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus synthetic"), rows);
     }
 
     private TextTable siteTable() {
@@ -130,6 +129,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             rows.add(site.row(Kind.ASYNDGAN.label(), Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
             rows.add(site.row(Kind.BOTH.label(), Choice::both, choice -> choice.bothMinusOwn.text(3)));
         }
+        rows.removeIf(row -> row.stream().skip(2).allMatch("-"::equals));
         return new TextTable(
                 List.of(
                         "site (test patients)",
@@ -156,7 +156,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     private String legend() {
-        return LEGEND + (sites.isEmpty() ? "" : BOTH_LEGEND);
+        return LEGEND + (sites.stream().anyMatch(site -> site.ownPatients.both.exists()) ? BOTH_LEGEND : "");
     }
 
     /** Returns one line per estimate. */
@@ -242,42 +242,6 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     syntheticMinusOwn,
                     "both - own",
                     bothMinusOwn));
-        }
-    }
-
-    private record TestPatients(List<UNetScore> scores, Predicate<String> includesSite) {
-
-        Choice choiceOf(List<String> ownSites) {
-            PatientBootstrap own = dice(new TrainingSet(Kind.OWN, ownSites));
-            PatientBootstrap synthetic = dice(TrainingSet.ASYNDGAN);
-            PatientBootstrap both = dice(new TrainingSet(Kind.BOTH, ownSites));
-
-            return new Choice(
-                    count(),
-                    own.estimate(),
-                    synthetic.estimate(),
-                    both.estimate(),
-                    synthetic.minus(own).estimate(),
-                    both.minus(own).estimate());
-        }
-
-        int count() {
-            return in(scores.get(0)).size();
-        }
-
-        PatientBootstrap dice(TrainingSet set) {
-            return PatientBootstrap.ofDice(scores.stream()
-                    .filter(score -> score.trainedOn().equals(set))
-                    .findFirst()
-                    .map(this::in)
-                    .orElse(List.of()));
-        }
-
-        private List<PatientScore> in(UNetScore score) {
-            return score.patients().keySet().stream()
-                    .filter(includesSite)
-                    .flatMap(site -> score.patients().get(site).stream())
-                    .toList();
         }
     }
 }

@@ -25,9 +25,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.PrivateFiles;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Scan;
@@ -35,14 +33,16 @@ import org.asyndgan.imaging.dataset.ScanFiles;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.imaging.inspect.NameCheck;
+import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.asyndgan.runtime.checkpoint.StateJson;
 import org.asyndgan.unet.BrightnessRange;
 import org.asyndgan.unet.SampleAugmentation;
 import org.asyndgan.unet.Segmenter;
@@ -56,10 +56,7 @@ import org.asyndgan.unet.Segmenter;
  * @param overwrite whether to replace existing masks
  * @param scale how pictures of another size than the training pictures are scaled
  */
-public record Prediction(Path images, Path weights, Path out, boolean overwrite, Scale scale) {
-
-    /** A picture whose size differs from the training pictures' by more than this factor needs a {@link Scale}. */
-    private static final double MAX_SIZE_RATIO = 1.25;
+public record Prediction(Path images, Path weights, Path out, boolean overwrite, PictureScale scale) {
 
     /** A volume whose pixel spacing differs from the network's by more than this factor has another unit. */
     private static final double MAX_SPACING_RATIO = 100;
@@ -78,42 +75,48 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     public WrittenMasks run(BiConsumer<Double, Integer> progress) {
         NetworkFile file = readWeights();
         RunSettings trained = file.run().orElseThrow(() -> unusable("the run settings are missing", null));
-        RunSettings run = scale == Scale.KEEP && !trained.dataset().hasVolumes()
-                ? trained.with(Map.of("image.spacing", trained.image().sourcePixels(), "image.loadSize", 0))
-                : trained;
+        RunSettings run = scale.applyTo(trained);
+        var legend = new MaskLegend(
+                run.classTable(),
+                file.find(LabelLegend.METADATA, LabelLegend.class).orElseGet(() -> LabelLegend.of(run.classTable())));
         try (Network network = run.uNet().open(0)) {
             assign(file, network);
             List<String> failures = new ArrayList<>();
             List<String> skipped = new ArrayList<>();
             List<Path> inputs = imageFiles(skipped, failures);
-            List<ScanFiles> cases = inputs.stream()
+            List<Case> cases = inputs.stream()
                     .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()))
                     .values()
                     .stream()
                     .flatMap(files -> casesOrFailure(files, run, failures).stream())
+                    .flatMap(files -> Case.in(files).stream())
                     .toList();
-            requireDistinctPaths(cases, inputs);
-            requireNoOverwrite(cases);
-            cases.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));
+            List<ScanFiles> scans = cases.stream().map(Case::files).toList();
+            requireDistinctPaths(scans, inputs);
+            requireNoOverwrite(scans);
+            legend.requireSameIn(out);
+            scans.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));
             Segmenter segmenter = new Segmenter(run, network);
             Set<String> warnings = new LinkedHashSet<>();
-            var differences = new ScanWarnings(
-                    run,
-                    Optional.ofNullable(file.metadata().get(BrightnessRange.METADATA))
-                            .map(json -> StateJson.read(json, BrightnessRange.class)));
+            if (overwrite && !failures.isEmpty()) {
+                warnings.add("Some files could not be assigned to a case. If they have earlier masks in " + out
+                        + ", those remain.");
+            }
+            var differences = new ScanWarnings(run, file.find(BrightnessRange.METADATA, BrightnessRange.class));
             Map<String, List<String>> casesByWarning = new LinkedHashMap<>();
             int masks = 0;
             Path staging = createStagingFolder();
             try {
+                removeEarlierMasks(scans);
                 for (int i = 0; i < cases.size(); i++) {
                     int before = i;
                     Optional<String> failure = segment(cases.get(i), run, scan -> {
                         check(scan, run, warnings);
-                        differences.of(scan).forEach(warning -> casesByWarning
+                        LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
+                        differences.of(scan, mask).forEach(warning -> casesByWarning
                                 .computeIfAbsent(warning, first -> new ArrayList<>())
                                 .add(mask(scan.files()).toString()));
-                        LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
-                        write(scan, mask, run.classTable(), staging);
+                        write(scan, mask, legend, staging);
                     });
                     failure.ifPresent(failures::add);
                     masks += failure.isEmpty() ? 1 : 0;
@@ -122,18 +125,27 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             } finally {
                 FolderTree.discard(staging);
             }
-            casesByWarning.forEach((warning, names) ->
-                    warnings.add(warning + " This concerns " + names.size() + " of the masks: " + Listing.some(names)));
-            return new WrittenMasks(masks, run.classTable(), skipped, List.copyOf(warnings), failures);
+            casesByWarning.forEach((warning, names) -> warnings.add(
+                    warning + " This concerns " + names.size() + " of the masks: " + String.join(", ", names)));
+            return new WrittenMasks(masks, legend, skipped, List.copyOf(warnings), failures);
         } catch (IOException e) {
             throw notWritten(out, e);
         }
     }
 
+    /** An earlier mask would otherwise pass for a new one if its case fails, or the command is interrupted. */
+    private void removeEarlierMasks(List<ScanFiles> cases) throws IOException {
+        for (ScanFiles files : cases) {
+            if (overwrite && Files.isRegularFile(out.resolve(mask(files)))) {
+                Files.deleteIfExists(out.resolve(mask(files)));
+            }
+        }
+    }
+
     /** Reads a case and passes it on; returns the error message if the case itself is at fault. */
-    private static Optional<String> segment(ScanFiles files, RunSettings run, Consumer<Scan> segmentation) {
+    private static Optional<String> segment(Case one, RunSettings run, Consumer<Scan> segmentation) {
         try {
-            segmentation.accept(Scan.read(files, run.image().plane()));
+            segmentation.accept(one.read(run.image().plane()));
             return Optional.empty();
         } catch (CodedException e) {
             if (e.code() == ErrorCode.PREDICTION_NOT_WRITTEN) {
@@ -141,32 +153,53 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             }
             return Optional.of(e.getMessage());
         } catch (OutOfMemoryError e) {
-            return Optional.of("Image " + files.first() + " does not fit into the Java heap. Cut it into tiles, or"
-                    + " raise the limit, for example with JDK_JAVA_OPTIONS=-Xmx8g.");
+            return Optional.of(
+                    "Image " + one.files().first() + " does not fit into the Java heap. Cut it into tiles, or"
+                            + " raise the limit, for example with JDK_JAVA_OPTIONS=-Xmx8g.");
         }
     }
 
-    /** What a picture shows if its size differs from that of the training pictures. A picture does not state it. */
-    public enum Scale {
-        /** Such a picture is refused. */
-        UNKNOWN,
-        /** A larger or smaller field at the same magnification. */
-        KEEP,
-        /** The same field at another resolution. */
-        RESIZE
+    /** The files of a case, and its scan among them if they are a DICOM folder with several. */
+    private record Case(ScanFiles files, Optional<DicomScan> part) {
+
+        static List<Case> in(ScanFiles files) {
+            List<DicomScan> scans = scansIn(files);
+            if (scans.size() < 2) {
+                return List.of(new Case(files, Optional.empty()));
+            }
+            return scans.stream()
+                    .map(scan -> new Case(
+                            new ScanFiles(files.name() + "-" + scan.name(), files.files(), files.channelNames()),
+                            Optional.of(scan)))
+                    .toList();
+        }
+
+        private static List<DicomScan> scansIn(ScanFiles files) {
+            try {
+                return files.files().size() == 1 && Files.isDirectory(files.first())
+                        ? DicomScan.in(files.first())
+                        : List.of();
+            } catch (CodedException e) {
+                // It is reported when its case is read.
+                return List.of();
+            }
+        }
+
+        Scan read(Plane plane) {
+            return part.map(scan -> Scan.read(files, scan, plane)).orElseGet(() -> Scan.read(files, plane));
+        }
     }
 
     /**
      * The result of a prediction.
      *
      * @param masks the number of masks that were written
-     * @param classes maps mask values to classes
      * @param skipped names of the files that are not images
      * @param warnings differences from the training data that may lower the accuracy
      * @param failures one error message for each case that has no mask, and for each file that could not be assigned to a case
      */
     public record WrittenMasks(
-            int masks, ClassTable classes, List<String> skipped, List<String> warnings, List<String> failures) {
+            int masks, MaskLegend legend, List<String> skipped, List<String> warnings, List<String> failures) {
 
         /** Fails with ADG-627, and the reason for each, if any case has no mask. */
         public void requireComplete() {
@@ -252,26 +285,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             // It is reported when its case is read.
             return;
         }
-        requireKnownScale(picture, header.height(), header.width(), run);
-    }
-
-    private void requireKnownScale(Path file, int height, int width, RunSettings run) {
-        RunSettings.ImageSettings image = run.image();
-        boolean isWhole = image.fit() == Fit.RESIZE;
-        double ratio = (double) (isWhole ? Math.max(height, width) : Math.min(height, width)) / image.sourceSize();
-        boolean isResized = image.spacing() == 0 && (isWhole || image.loadSize() > 0);
-        if (scale == Scale.UNKNOWN
-                && isResized
-                && image.sourceSize() > 0
-                && Math.max(ratio, 1 / ratio) > MAX_SIZE_RATIO) {
-            throw new CodedException(
-                    ErrorCode.PREDICTION_INPUT_INVALID,
-                    "Image " + file + " is " + width + " x " + height + " pixels, but the training images had about "
-                            + image.sourceSize()
-                            + " pixels on the " + (isWhole ? "longer" : "shorter")
-                            + " side, so its scale is unknown. Add --scale keep if it"
-                            + " has their magnification, or --scale resize if it shows the same field at another resolution.");
-        }
+        scale.requireKnown("Image " + picture, header.height(), header.width(), run);
     }
 
     /** Ambiguous file names fail their own folder, but not the rest of a tree. */
@@ -335,7 +349,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
         warnings.addAll(NameCheck.ofChannels(scan, run.dataset()).findings());
         scan.volume().ifPresent(volume -> volume.remarks().forEach(remark -> warnings.add(remark + ".")));
-        requireKnownScale(scan.files().first(), scan.height(), scan.width(), run);
+        scale.requireKnown("Image " + scan.files().first(), scan.height(), scan.width(), run);
         double ratio = scan.spacing()[1] / image.spacing();
         if (run.dataset().hasVolumes() && Math.max(ratio, 1 / ratio) > MAX_SPACING_RATIO) {
             throw new CodedException(
@@ -361,24 +375,32 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
     }
 
-    private void write(Scan scan, LabelMap mask, ClassTable classes, Path staging) {
+    private void write(Scan scan, LabelMap mask, MaskLegend legend, Path staging) {
+        List<Integer> values = legend.legend().values();
         Path file = staging.resolve(mask(scan.files()).getFileName());
         Path target = out.resolve(mask(scan.files()));
         try {
             if (scan.volume().isPresent()) {
-                scan.volume().get().writeLabels(file, p -> classes.values().get(mask.at(p)));
+                scan.volume().get().writeLabels(file, p -> values.get(mask.at(p)));
             } else {
-                PngFile.write(file, mask, classes);
+                PngFile.write(file, mask, values);
             }
             PrivateFiles.createFolderIfMissing(target.getParent());
-            Files.move(
-                    PrivateFiles.restrict(file),
-                    target,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            publish(
+                    Files.write(staging.resolve(MaskLegend.FILE_NAME), legend.json()),
+                    out.resolve(MaskLegend.FILE_NAME));
+            publish(file, target);
         } catch (IOException | UncheckedIOException e) {
             throw notWritten(staging, e);
         }
+    }
+
+    private static void publish(Path file, Path target) throws IOException {
+        Files.move(
+                PrivateFiles.restrict(file),
+                target,
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static CodedException notWritten(Path path, Exception cause) {
@@ -431,7 +453,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         boolean isSeries = ScanFiles.baseName(folder).isPresent();
         List<Path> entries = new ArrayList<>(isSeries ? List.of(folder) : List.of());
         for (Path entry : Listing.all(folder)) {
-            if (Listing.name(entry).startsWith(".")) {
+            if (Listing.isHidden(entry)) {
                 continue;
             }
             if (Files.isDirectory(entry)) {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.BrightnessRange;
@@ -20,8 +22,13 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness) {
     private static final double MIN_FIELD = 1.0 / 3;
 
     /** Returns sentences that name no case, so that cases can be listed by warning. */
-    List<String> of(Scan scan) {
+    List<String> of(Scan scan, LabelMap mask) {
         List<String> warnings = new ArrayList<>();
+        List<String> organs = run.conventions().unusualOrgans(scan, mask);
+        if (!organs.isEmpty()) {
+            warnings.add("These classes are missing, or far from their intensity, size or place in the training: "
+                    + Listing.some(organs) + ". Look at the mask, and check the scan's orientation and pixel spacing.");
+        }
         Resize size = scan.scaled(run.dataset());
         if (run.dataset().hasVolumes()) {
             warnings.addAll(ofGrid(scan, size));

@@ -291,6 +291,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 run,
                 start,
                 properties.testFolders(),
+                test.sites(),
                 List.copyOf(scores),
                 roundResult(),
                 isDone,

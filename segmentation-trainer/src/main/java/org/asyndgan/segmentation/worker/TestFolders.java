@@ -9,8 +9,10 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.AnnotationSurvey;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.SettingsException;
@@ -32,6 +34,13 @@ final class TestFolders {
      */
     static SegmentationData read(RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, Path cache) {
         SegmentationData data = SegmentationData.cached(run, sites, List.of(), cache);
+        if (!sites.isEmpty()
+                && !run.image().classProfiles().isEmpty()
+                && properties.accepted().size() < WarningCode.values().length) {
+            DatasetSummary summary = DatasetSummary.of(
+                    new DatasetFolder(Path.of(""), sites), run.image().plane());
+            Warning.requireAccepted(run.conventions().compare(summary.profile()), properties.accepted());
+        }
         sites.forEach(site -> AnnotationSurvey.requireDeclared(
                 site, run.classTable(), run.image().plane(), properties.accepted()));
         return data;

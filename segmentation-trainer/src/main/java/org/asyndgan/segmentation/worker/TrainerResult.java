@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.RoundResult;
@@ -25,6 +26,7 @@ public record TrainerResult(
         RunSettings run,
         Instant start,
         List<String> testFolders,
+        List<SiteFolder> tested,
         List<UNetScore> scores,
         RoundResult rounds,
         boolean isComplete,

@@ -20,8 +20,8 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.report.TypicalImages;
 import org.asyndgan.cli.run.DatasetCopies;
-import org.asyndgan.cli.run.RealReferences;
 import org.asyndgan.cli.run.RunOutcome;
 import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.imaging.dataset.CaseCache;
@@ -30,18 +30,16 @@ import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.dataset.WarningCode;
-import org.asyndgan.imaging.inspect.AnnotationSurvey;
-import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.inspect.Inspection;
-import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.HealthyPatients;
 import org.asyndgan.segmentation.evaluation.Html;
+import org.asyndgan.segmentation.evaluation.PredictionExamples;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
@@ -100,6 +98,9 @@ public final class EvaluateCommand implements Runnable {
     @Option(names = "--segmentation-steps", paramLabel = "N", description = "Steps per U-Net (default: the run's).")
     private Long steps;
 
+    @Option(names = "--scale", paramLabel = "HOW", description = PictureScale.HELP)
+    private PictureScale scale = PictureScale.UNKNOWN;
+
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
@@ -114,29 +115,19 @@ public final class EvaluateCommand implements Runnable {
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + synthetic + " and " + data);
             List<TrainingSample> samples = dataset.samples();
-            List<Path> files = dataset.imageFiles();
+            dataset.requireIntactCases();
             ExperimentSettings settings = settings(dataset, screen);
-            String identity = dataset.identity();
-            Map<String, String> described = settings.describe();
-            described.putAll(Map.of("synthetic", identity, "label-map", labels.rules.toString()));
-            Optional<FloatTensor> model = weights.map(given -> read(RunFolder.findModel(given), settings.run()));
-            model.ifPresent(values -> described.put("weights", Integer.toHexString(Arrays.hashCode(values.toArray()))));
-            ResultFolder cache = new ResultFolder(out.resolve("results"));
-            if (Files.notExists(cache.path())) {
-                cache.writeText(SitePurge.MARKER, "");
-            }
-            cache.createPrivate();
-            cache.requireSettings(described);
-
+            Optional<FloatTensor> model = weights.map(given -> read(RunFolder.findModel(given), dataset.run()));
+            ResultFolder cache = openCache(settings, dataset, model);
             Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
             try {
                 var real =
                         SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
                 var copies = DatasetCopies.find(
-                        settings.run(),
+                        dataset.run(),
                         samples,
-                        files,
-                        trainingSites(settings, images),
+                        dataset.imageFiles(),
+                        trainingSites(dataset.run(), settings, images),
                         cache.path().resolve("copies"),
                         screen);
                 var comparison = new Comparison(settings, cache, real);
@@ -147,24 +138,53 @@ public final class EvaluateCommand implements Runnable {
                     model.ifPresent(values -> scores.add(comparison.score(TrainingSet.FINAL, values)));
                     RunReport report = RunReport.of(
                                     settings.run(),
-                                    Map.of("data", data.toString(), "synthetic", identity),
+                                    Map.of("data", data.toString(), "synthetic", dataset.identity()),
                                     start,
                                     scores)
                             .withAlarms(alarms(settings.run().segmentation().steps()))
                             .withAlarms(copies.alarms());
-                    String pictures = RealReferences.of(real.trainingBySite(), settings.run())
-                            .picturesBeside(samples, settings.run());
-                    show(report, pictures + Html.note(copies.description()), notes(settings), screen);
+                    String pictures = TypicalImages.html(real.training(), samples, settings.run())
+                            + Html.note(copies.description());
+                    show(report, predictions(comparison, settings, scores), pictures, notes(settings), screen);
                 }
                 FolderTree.discard(cache.path().resolve(ModelFiles.NETWORK));
                 copies.requireNone();
                 screen.note(copies.description());
                 recommend(comparison, settings, samples, recommended(scores), cache, screen);
-                weights.ifPresent(given -> screen.result(aboutFinalModel(given, scores)));
+                if (model.isPresent() && settings.hasTestCases()) {
+                    screen.result(aboutFinalModel(comparison.networkFile(TrainingSet.FINAL), scores));
+                }
             } finally {
                 FolderTree.discard(images);
             }
         }
+    }
+
+    /** Fails with ADG-623 if the folder has results for other data or settings. */
+    private ResultFolder openCache(ExperimentSettings settings, SyntheticFolder dataset, Optional<FloatTensor> model) {
+        Map<String, String> described = settings.describe();
+        described.putAll(Map.of("synthetic", dataset.identity(), "label-map", labels.rules.toString()));
+        model.ifPresent(values -> described.put("weights", Integer.toHexString(Arrays.hashCode(values.toArray()))));
+        ResultFolder cache = new ResultFolder(out.resolve("results"));
+        if (Files.notExists(cache.path())) {
+            cache.writeText(SitePurge.MARKER, "");
+        }
+        cache.createPrivate();
+        cache.requireSettings(described);
+        return cache;
+    }
+
+    private static String predictions(Comparison comparison, ExperimentSettings settings, List<UNetScore> scores) {
+        Kind kind = recommended(scores);
+        UNetScore shown = scores.stream()
+                .filter(score -> score.trainedOn().kind() == kind)
+                .findFirst()
+                .orElseThrow();
+        return PredictionExamples.html(
+                comparison.networkFile(shown.trainedOn()),
+                shown,
+                settings.run(),
+                settings.data().sites());
     }
 
     private static FloatTensor read(Path model, RunSettings run) {
@@ -200,12 +220,16 @@ public final class EvaluateCommand implements Runnable {
                         : UNKNOWN_SPLIT);
     }
 
-    private void show(RunReport report, String pictures, String notes, Screen screen) {
+    private void show(RunReport report, String predictions, String pictures, String notes, Screen screen) {
         RunFolder folder = new RunFolder(out);
-        report.writeTo(folder, pictures + Html.note(notes), "");
+        report.writeTo(folder, predictions, pictures + Html.note(notes), "");
         screen.stage("The report is " + folder.report());
         report.utility().markdown().lines().forEach(screen::note);
         screen.note(report.verdict());
+        var healthy = new HealthyPatients(report.scores());
+        healthy.summary()
+                .ifPresent(text ->
+                        (text + "\n" + healthy.table().markdown()).lines().forEach(screen::note));
         screen.note(notes);
     }
 
@@ -266,8 +290,7 @@ public final class EvaluateCommand implements Runnable {
     }
 
     /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */
-    private static List<SiteDataset> trainingSites(ExperimentSettings settings, Path cache) {
-        RunSettings run = settings.run();
+    private static List<SiteDataset> trainingSites(RunSettings run, ExperimentSettings settings, Path cache) {
         return settings.siteFolders().stream()
                 // A test patient may have trained the generator, if cases were added since.
                 .map(site -> site.withCases(site.cases().stream()
@@ -300,17 +323,7 @@ public final class EvaluateCommand implements Runnable {
                 .numberedAs(run.classTable());
         own.sites().forEach(Comparison::requireDisjointPatients);
         own.sites().forEach(knownSplit()::requireUnseenTestCases);
-        if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
-            dataset.requireSameClasses(own);
-        }
-        DatasetSummary summary = DatasetSummary.of(own, run.image().plane());
-        screen.show(Inspection.of(own, summary).plus(NameCheck.ofChannels(own, run.dataset())), warnings.accepted());
-        if (!summary.classes().values().containsAll(run.image().labels())) {
-            own.sites()
-                    .forEach(site -> AnnotationSurvey.requireDeclared(
-                            site, run.classTable(), run.image().plane(), warnings.accepted()));
-        }
-        return new ExperimentSettings(run, own, summary, /* isRegrouped= */ false);
+        return new HospitalData(own, scale, warnings.accepted()).fitTo(run, screen);
     }
 
     private static List<UNetScore> train(

@@ -9,8 +9,9 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.TrainerReport;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.segmentation.prediction.MaskLegend;
+import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
-import org.asyndgan.segmentation.prediction.Prediction.Scale;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 import picocli.CommandLine.Command;
@@ -57,12 +58,8 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(names = "--overwrite", description = "For --predict: replaces existing masks.")
     private boolean overwrite;
 
-    @Option(
-            names = "--scale",
-            paramLabel = "HOW",
-            description = "For --predict, with pictures of another size than in training: keep if they have the same"
-                    + " magnification, or resize if they show the same field.")
-    private Scale scale = Scale.UNKNOWN;
+    @Option(names = "--scale", paramLabel = "HOW", description = PictureScale.HELP)
+    private PictureScale scale = PictureScale.UNKNOWN;
 
     /** Used by {@code train}, which runs the baselines and writes the report itself. */
     @Option(names = "--score-only", hidden = true)
@@ -82,7 +79,7 @@ public final class SegmentCommand implements Callable<Integer> {
             LogFile.anywhere();
             return predict();
         }
-        if (weights != null || out != null || overwrite || scale != Scale.UNKNOWN) {
+        if (weights != null || out != null || overwrite || scale != PictureScale.UNKNOWN) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--weights, --out, --overwrite and --scale require --predict. Add --predict DIR, or remove them to train.");
@@ -98,7 +95,9 @@ public final class SegmentCommand implements Callable<Integer> {
                     .run((done, all) -> screen.progress(
                             "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
             if (outcome.masks() > 0) {
-                screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
+                screen.stage("The masks are in " + out + ", with the values "
+                        + outcome.legend().text() + " (" + MaskLegend.FILE_NAME + ")");
+                outcome.legend().legend().notes().forEach(screen::note);
             }
             outcome.warnings().forEach(warning -> screen.stage("Warning: " + warning));
             if (!outcome.skipped().isEmpty()) {

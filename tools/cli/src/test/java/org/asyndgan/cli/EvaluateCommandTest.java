@@ -52,6 +52,46 @@ class EvaluateCommandTest {
     private Path root;
 
     @ParameterizedTest
+    @CsvSource({"keep, 1, 16", "resize, 0, 32"})
+    void asksForTheScaleOfLargerPicturesAndStoresItInTheModel(String scale, double spacing, int sourceSize)
+            throws IOException {
+        TinyTraining.in(root);
+        String[] command = evaluate(TestSamples.export(root, RUN.with("image.sourceSize", 16), 3));
+        assertThat(TinyTraining.refused(command)).contains("32 x 32", "--scale " + scale);
+
+        TinyTraining.succeed(
+                Stream.concat(Stream.of(command), Stream.of("--scale=" + scale)).toArray(String[]::new));
+
+        TinyTraining.succeed(
+                "segment",
+                "--predict=" + root.resolve("data/mercy/images"),
+                "--weights=" + root.resolve("out"),
+                "--out=" + root.resolve("masks"));
+        assertThat(NetworkFile.read(root.resolve("out/results/network.safetensors"))
+                        .run()
+                        .orElseThrow()
+                        .image())
+                .extracting("spacing", "sourceSize")
+                .containsExactly(spacing, sourceSize);
+    }
+
+    @Test
+    void refusesMissingCasesAndAnImageAmongTheLabelsButNotTheFilesOfWindows() throws IOException {
+        TinyTraining.in(root);
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        Path label = dataset.path().resolve("labelsTr/synthetic_00001.png");
+        Files.writeString(Path.of(label + ":Zone.Identifier"), "[ZoneTransfer]");
+        dataset.requireIntactCases();
+
+        Files.copy(root.resolve("data/mercy/images/0.png"), label, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(TinyTraining.refused(evaluate(dataset))).contains("other values than the classes");
+
+        Files.delete(label);
+        Files.delete(dataset.imageFiles().get(0));
+        assertThat(TinyTraining.refused(evaluate(dataset))).contains("2 cases", "states 3");
+    }
+
+    @ParameterizedTest
     @CsvSource({"9, 70, OWN", "9, 79, OWN", "9, 80, BOTH", "2, 70, OWN", "2, 79, BOTH", "2, 90, BOTH"})
     void recommendsTheOwnUNetOnlyIfBothIsClearlyWorseThanItsDiceOf80(
             int patients, int percent, TrainingSet.Kind expected) {
@@ -81,7 +121,7 @@ class EvaluateCommandTest {
                 Stream.concat(Stream.of(evaluate(dataset)), Stream.of("--weights=" + root.resolve("model")))
                         .toArray(String[]::new));
 
-        NetworkFile both = NetworkFile.read(root.resolve("out/results/unets/asyndgan+real-mercy-seed1.safetensors"));
+        NetworkFile both = NetworkFile.read(root.resolve("out/results/unets/both-mercy-seed1.safetensors"));
         assertThat(SegmentationTraining.weightsIn(both, RUN).plus(-1, weights).norm())
                 .isStrictlyBetween(0.0, weights.norm() / 10);
         assertThat(root.resolve("out/utility.csv")).content().contains("final");
@@ -97,7 +137,7 @@ class EvaluateCommandTest {
                         .readTree(root.resolve("out/report.json").toFile())
                         .get("scores"))
                 .extracting(uNet -> uNet.get("name").asText() + " " + uNet.get("samples"))
-                .containsExactly("asyndgan 3", "real-mercy 5", "asyndgan+real-mercy 8");
+                .containsExactly("synthetic 3", "own-mercy 5", "both-mercy 8");
         // containsSubsequence takes seconds on a text of this length.
         assertThat(Files.readString(root.resolve("out/report.html")).replaceAll("base64,[^\"]*", ""))
                 .containsPattern("(?s)"
@@ -170,7 +210,7 @@ class EvaluateCommandTest {
                 "--weights=" + root.resolve("out"),
                 "--out=" + root.resolve("masks"));
 
-        assertThat(root.resolve("masks").toFile().list()).hasSize(1);
+        assertThat(root.resolve("masks").toFile().list()).containsOnly("0.png", "legend.json");
     }
 
     @Test

@@ -64,7 +64,7 @@ class LocalRunIT {
         JsonNode before = report();
         var scoredAt = Files.getLastModifiedTime(score("real-all"));
         Files.delete(first.report());
-        Files.delete(score("real-mercy"));
+        Files.delete(score("own-mercy"));
         // In a new run, a case of this name would become the test case.
         tiny.write("mercy", -1);
 
@@ -170,7 +170,7 @@ class LocalRunIT {
             TinyTraining.succeed(segment);
 
             JsonNode scores = scoresIn(state);
-            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("asyndgan", "final");
+            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final");
             assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(6);
             assertThat(Files.readString(state.resolve("report.html")))
                     .contains(">synthetic<")

@@ -31,6 +31,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TestSet;
@@ -143,7 +144,7 @@ class PredictionTest {
             save(square(SIDE, SIDE, false), "frame_000" + i + ".png");
         }
         assertThat(predict().exitCode()).isZero();
-        assertThat(out.toFile().list()).hasSize(13).contains("one.png", "two.png", "two-0001.png", "frame_0000.png");
+        assertThat(out.toFile().list()).hasSize(14).contains("one.png", "two.png", "two-0001.png", "frame_0000.png");
     }
 
     @Test
@@ -187,7 +188,7 @@ class PredictionTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.error())
                 .contains("truncated.png", "empty.nii.gz", "series", "link.png", "colour.png", "5 of 7");
-        assertThat(out.toFile().list()).containsExactlyInAnyOrder("a.png", "z.png");
+        assertThat(out.toFile().list()).containsExactlyInAnyOrder("legend.json", "a.png", "z.png");
         assertFindsTheSquare("z.png", SIDE * 2, SIDE * 2, 255);
     }
 
@@ -206,7 +207,7 @@ class PredictionTest {
         for (Path given : List.of(runFolder, weights.getParent())) {
             weights = given;
             assertThat(predict("--overwrite").error()).contains("q.nii", "1000.0 mm", "1 of 2");
-            assertThat(out.toFile().list()).containsExactly("p.nii.gz");
+            assertThat(out.toFile().list()).containsOnly("legend.json", "p.nii.gz");
         }
     }
 
@@ -267,7 +268,7 @@ class PredictionTest {
         assertThat(predict("--scale=keep", "--overwrite").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isGreaterThan(0.75);
         List<Double> progress = new ArrayList<>();
-        new Prediction(images, weights, out, true, Prediction.Scale.KEEP).run((done, all) -> progress.add(done));
+        new Prediction(images, weights, out, true, PictureScale.KEEP).run((done, all) -> progress.add(done));
         // The second picture has 7 x 7 windows.
         assertThat(progress).isSorted().contains(1 + 1 / 49.0).endsWith(2.0);
 
@@ -326,10 +327,11 @@ class PredictionTest {
             assertThat(predict()).as(input.toString()).isEqualTo(new Outcome(0, ""));
         }
 
-        assertThat(out.toFile().list()).containsExactlyInAnyOrder("a.nii.gz", "b.nii.gz", "c.nii.gz", "d.nii.gz");
+        assertThat(out.toFile().list())
+                .containsExactlyInAnyOrder("legend.json", "a.nii.gz", "b.nii.gz", "c.nii.gz", "d.nii.gz");
         TestVolume mask = TestVolume.readLabels(out.resolve("a.nii.gz"));
         assertThat(mask.dice(truth(3, 0))).isGreaterThan(0.9);
-        for (String name : out.toFile().list()) {
+        for (String name : List.of("a.nii.gz", "b.nii.gz", "c.nii.gz", "d.nii.gz")) {
             assertThat(TestVolume.readLabels(out.resolve(name))).as(name).isEqualTo(mask);
         }
     }
@@ -414,11 +416,11 @@ class PredictionTest {
         scan(2).write(images.resolve("case_7_0001.nii"));
         scan(2).write(images.resolve("case_8_0001.nii"));
         assertThat(predict().error()).contains("case_8_0001.nii", "native", "ADG-210");
-        assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
+        assertThat(out.toFile().list()).containsOnly("legend.json", "case_7.nii.gz");
 
         Files.delete(images.resolve("case_8_0001.nii"));
         assertThat(warnings()).anyMatch(warning -> warning.contains("in the order [native, contrast]"));
-        assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
+        assertThat(out.toFile().list()).containsOnly("legend.json", "case_7.nii.gz");
         assertThat(TestVolume.readLabels(out.resolve("case_7.nii.gz")).dice(truth(2, 0)))
                 .isGreaterThan(0.9);
     }
@@ -589,7 +591,7 @@ class PredictionTest {
     }
 
     private List<String> warnings() {
-        return new Prediction(images, weights, out, true, Prediction.Scale.UNKNOWN)
+        return new Prediction(images, weights, out, true, PictureScale.UNKNOWN)
                 .run((done, all) -> {})
                 .warnings();
     }

@@ -81,7 +81,7 @@ public record TestVolume(List<Integer> size, List<Integer> spacing, List<Integer
                         "NDims = 3\nDimSize = %d %d %d\n".formatted(size.toArray())
                                 + "ElementSpacing = %d %d %d\n".formatted(spacing.toArray())
                                 + "ElementType = MET_SHORT\nElementDataFile = " + raw + "\n");
-            default -> writeDicom(Files.createDirectories(file));
+            default -> writeDicom(file, "", "");
         }
         if (name.matches(".*\\.(nhdr|mhd)")) {
             Files.write(file.resolveSibling(raw), data());
@@ -110,16 +110,19 @@ public record TestVolume(List<Integer> size, List<Integer> spacing, List<Integer
                 + "space directions: (%d,0,0) (0,%d,0) (0,0,%d)\n".formatted(spacing.toArray());
     }
 
-    private void writeDicom(Path folder) throws IOException {
+    /** Adds a series to a folder. Its number, which may be empty, begins the names of its files. */
+    public void writeDicom(Path folder, String series, String modality) throws IOException {
+        Files.createDirectories(folder);
         int bytes = 2 * size.get(0) * size.get(1);
         for (int z = 0; z < size.get(2); z++) {
             Files.write(
-                    folder.resolve(z + ".dcm"),
+                    folder.resolve(series + z + ".dcm"),
                     joined(
                             new byte[128],
                             ascii("DICM"),
                             text(0x00020010, "UI", "1.2.840.10008.1.2.1"),
-                            text(0x0020000e, "UI", "1.2.3"),
+                            text(0x00080060, "CS", modality),
+                            text(0x0020000e, "UI", "1.2.3" + series),
                             text(0x00200032, "DS", "0\\0\\" + z * spacing.get(2)),
                             text(0x00200037, "DS", "1\\0\\0\\0\\1\\0"),
                             number(0x00280002, 1),

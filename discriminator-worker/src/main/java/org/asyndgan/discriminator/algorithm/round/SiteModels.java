@@ -21,6 +21,7 @@ import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
@@ -50,10 +51,12 @@ public final class SiteModels {
 
     private final RunSettings run;
     private final RoundData data;
+    private final LabelLegend legend;
     private final Path folder;
     private final Map<String, Optional<SegmentationScore>> testScores = new HashMap<>();
 
-    public SiteModels(RunSettings run, RoundData data, Path folder) {
+    public SiteModels(RunSettings run, RoundData data, LabelLegend legend, Path folder) {
+        this.legend = legend;
         this.run = run;
         this.data = data;
         this.folder = folder;
@@ -213,7 +216,12 @@ public final class SiteModels {
     }
 
     private void save(String name, NetworkFile network) {
-        write(name, file -> SafeTensors.write(file, network.tensors(), network.metadata()));
+        write(
+                name,
+                file -> SafeTensors.write(
+                        file,
+                        network.tensors(),
+                        network.with(LabelLegend.METADATA, legend).metadata()));
     }
 
     private void write(String name, AtomicFile.Writing writing) {

@@ -181,10 +181,11 @@ final class Membership {
                         .toList();
     }
 
-    /** Whether every invited site has said that it has no denoiser. Their masks need not have arrived. */
+    /** Whether every site that may still take part has said that it has no denoiser. Their masks need not have arrived. */
     boolean haveAllJoinedWithoutDenoiser() {
-        List<SiteId> sites =
-                invited.stream().filter(site -> !revoked.contains(site)).toList();
+        List<SiteId> sites = invited.stream()
+                .filter(site -> !revoked.contains(site) && stateOf(site).mayTakePart())
+                .toList();
         return !sites.isEmpty() && sites.stream().allMatch(this::hasJoinedWithoutDenoiser);
     }
 

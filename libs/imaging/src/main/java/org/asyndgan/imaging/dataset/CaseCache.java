@@ -44,7 +44,7 @@ import org.asyndgan.imaging.volume.VolumeFiles;
 public final class CaseCache {
 
     /** Raise it with any change to how cases are read, surveyed, prepared or stored. */
-    private static final int FORMAT = 13;
+    private static final int FORMAT = 14;
 
     /** Disk space that is left for snapshots and the audit log. */
     private static final long RESERVE_BYTES = 512L << 20;

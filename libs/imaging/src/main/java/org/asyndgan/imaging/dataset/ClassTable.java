@@ -82,7 +82,27 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         }
         return Optional.of("The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
                 + new TreeMap<>(names)
-                + "; remap them with --label-map, or add --accept class-names if only the spelling differs");
+                + "; remap them with " + adviceFor(site)
+                + ", or add --accept class-names if only the spelling differs");
+    }
+
+    /** Gives each of a site's classes its value in this table, and drops the classes that this table lacks. */
+    private String adviceFor(SiteFolder site) {
+        Map<Integer, Integer> moves = new TreeMap<>();
+        site.classNames()
+                .forEach((value, name) -> moves.put(
+                        value,
+                        values.stream()
+                                .filter(other ->
+                                        value > 0 && names.containsKey(other) && areOneClass(name, names.get(other)))
+                                .findFirst()
+                                .orElse(0)));
+        moves.entrySet().removeIf(move -> move.getKey().equals(move.getValue()));
+        if (moves.values().stream().allMatch(value -> value == 0)) {
+            return "--label-map";
+        }
+        return site.labelMapping().adviceToMove(site.name(), moves)
+                + (moves.containsValue(0) ? " (0 drops a class whose name the run lacks)" : "");
     }
 
     /** Whether a site has the class of this value under another value. */

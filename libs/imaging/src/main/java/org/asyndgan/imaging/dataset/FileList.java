@@ -260,7 +260,7 @@ public final class FileList {
             return List.of(entry);
         }
         return Listing.all(entry).stream()
-                .filter(file -> Files.isRegularFile(file) && !SkippedFiles.isHidden(file))
+                .filter(file -> Files.isRegularFile(file) && !Listing.isHidden(file))
                 .toList();
     }
 
@@ -270,7 +270,7 @@ public final class FileList {
         var visitor = new SimpleFileVisitor<Path>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (!SkippedFiles.isHidden(file)) {
+                if (!Listing.isHidden(file)) {
                     present.add(relative(folder, file));
                 }
                 return FileVisitResult.CONTINUE;

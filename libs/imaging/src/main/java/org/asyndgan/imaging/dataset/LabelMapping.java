@@ -117,7 +117,7 @@ public record LabelMapping(List<Rule> rules, List<PartialLabels> partial) {
     }
 
     /** Whether a value in a label file marks pixels that are not annotated. */
-    boolean ignores(int value) {
+    public boolean ignores(int value) {
         return target(value) == IGNORED;
     }
 

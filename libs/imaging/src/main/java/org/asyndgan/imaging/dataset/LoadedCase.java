@@ -1,8 +1,10 @@
 package org.asyndgan.imaging.dataset;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
@@ -17,6 +19,7 @@ import org.asyndgan.imaging.volume.Plane;
  * A decoded case at native resolution.
  *
  * @param label the label values, not class indices, with the slices of a volume stacked: [slices · H, W]
+ * @param storedValues the values in the label file, before any mapping
  * @param ignored the positions in the label that are not annotated; their value is 0
  * @param hosts the values that are not annotated in this case, each with the value that its pixels have instead
  * @param isTurned whether an EXIF orientation was applied to either file
@@ -26,6 +29,7 @@ public record LoadedCase(
         CaseFiles file,
         Scan scan,
         RawImage label,
+        List<Integer> storedValues,
         BitSet ignored,
         Map<Integer, Integer> hosts,
         boolean isTurned,
@@ -72,8 +76,13 @@ public record LoadedCase(
             // A lesion in an organ that is not annotated either is part of the background.
             hosts.replaceAll((value, host) -> hosts.containsKey(host) ? 0 : host);
         }
+        int[] counts = original.histogram();
+        List<Integer> stored = IntStream.range(0, counts.length)
+                .filter(value -> counts[value] > 0)
+                .boxed()
+                .toList();
         return new LoadedCase(
-                file, scan, label, mapping.ignored(original, scan.slices()), hosts, isTurned, isWhiteZero);
+                file, scan, label, stored, mapping.ignored(original, scan.slices()), hosts, isTurned, isWhiteZero);
     }
 
     /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */

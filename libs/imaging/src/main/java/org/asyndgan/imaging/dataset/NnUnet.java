@@ -40,7 +40,7 @@ public final class NnUnet {
     /** The split that an image's folder implies; empty if the site has no labelled test folder. */
     public static Optional<Split> split(Path site, Path image) {
         return endings(site).contains(TEST)
-                ? Optional.of(image.getParent().endsWith("images" + TEST) ? Split.TEST : Split.TRAIN)
+                ? Optional.of(image.startsWith(site.resolve("images" + TEST)) ? Split.TEST : Split.TRAIN)
                 : Optional.empty();
     }
 

@@ -14,6 +14,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FileErrors;
@@ -51,10 +54,12 @@ public final class PngFile {
         write(file, new BufferedImage(model, raster, false, null));
     }
 
-    /** Writes the original label values, with 16 bits if a class needs them. */
-    public static void write(Path file, LabelMap labels, ClassTable classes) {
-        boolean isWide = classes.values().get(classes.classes() - 1) > MAX_BYTE;
-        write(file, classes.valuesOf(labels), 1, labels.height(), labels.width(), isWide);
+    /** Writes the value of each class index, with 16 bits if a class needs them. */
+    public static void write(Path file, LabelMap labels, List<Integer> values) {
+        int[] pixels = IntStream.range(0, labels.size())
+                .map(p -> values.get(labels.at(p)))
+                .toArray();
+        write(file, pixels, 1, labels.height(), labels.width(), Collections.max(values) > MAX_BYTE);
     }
 
     /** Writes the class indices with a palette of one colour 0xRRGGBB per class, so that a viewer shows them. */

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -24,6 +25,7 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.PercentileWindow;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
@@ -74,8 +76,19 @@ public final class Scan {
             }
             return scan;
         }
-        Slices slices = Slices.read(
-                List.copyOf(files.files().values()), Optional.of(plane).filter(known -> known != Plane.NONE));
+        return of(files, Slices.read(List.copyOf(files.files().values()), known(plane)));
+    }
+
+    /** Like {@link #read(ScanFiles, Plane)}, for one of several scans in the case's only folder. */
+    public static Scan read(ScanFiles files, DicomScan part, Plane plane) {
+        return of(files, Slices.read(part, known(plane)));
+    }
+
+    private static Optional<Plane> known(Plane plane) {
+        return Optional.of(plane).filter(one -> one != Plane.NONE);
+    }
+
+    private static Scan of(ScanFiles files, Slices slices) {
         Scan scan = new Scan(files, Optional.of(slices));
         List<Integer> numbers = List.copyOf(files.files().keySet());
         if (numbers.size() > 1 && numbers.size() != slices.channels().size()) {
@@ -430,6 +443,21 @@ public final class Scan {
                 width(),
                 8,
                 p -> EightBit.level(first.window().of(slices.get(p / area).applyAsDouble(p % area))));
+    }
+
+    /** A hash of the spacing, and of the names and values of all channels. It is not cryptographic. */
+    public int contentHash() {
+        int hash = Objects.hash(channelNames(), Arrays.hashCode(spacing()));
+        int area = height() * width();
+        for (Channel channel : channels.values()) {
+            for (int z = 0; z < slices(); z++) {
+                IntToDoubleFunction slice = channel.slices().apply(z);
+                for (int p = 0; p < area; p++) {
+                    hash = 31 * Integer.rotateLeft(hash, 5) + Double.hashCode(slice.applyAsDouble(p));
+                }
+            }
+        }
+        return hash;
     }
 
     /** Whether an EXIF orientation was applied. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,9 +46,18 @@ public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer
      */
     public static SortedMap<String, ScanFiles> group(
             List<Path> entries, Predicate<String> isCase, Map<Integer, String> channelNames) {
+        return group(entries, entry -> baseName(entry).orElseThrow(), isCase, channelNames);
+    }
+
+    /** Groups entries whose base names are given by a function. */
+    static SortedMap<String, ScanFiles> group(
+            List<Path> entries,
+            Function<Path, String> baseName,
+            Predicate<String> isCase,
+            Map<Integer, String> channelNames) {
         SortedMap<String, ScanFiles> cases = new TreeMap<>();
         for (Path entry : entries) {
-            String base = baseName(entry).orElseThrow();
+            String base = baseName.apply(entry);
             Matcher channel = CHANNEL.matcher(base);
             boolean isChannel = channel.matches() && isCase.test(channel.group(1));
             Path duplicate = cases.computeIfAbsent(

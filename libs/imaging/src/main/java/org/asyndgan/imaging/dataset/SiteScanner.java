@@ -25,6 +25,10 @@ final class SiteScanner {
     private final Path folder;
     private final SkippedFiles.Count skipped = new SkippedFiles.Count();
     private final List<Path> unsupported = new ArrayList<>();
+
+    /** The case's name for each DICOM series that lies in a subfolder of its case. */
+    private final Map<Path, String> nested = new HashMap<>();
+
     private final Map<String, Path> labels;
     private final Map<String, ScanFiles> images;
     private final DatasetJson declared;
@@ -45,6 +49,7 @@ final class SiteScanner {
         LabelPairing pairing = new LabelPairing(byName);
         this.images = ScanFiles.group(
                 imageFiles,
+                this::baseName,
                 name -> IntStream.range(0, 10).noneMatch(c -> pairing.hasLabel(name + "_000" + c))
                         && (isNnUnet || pairing.hasLabel(name)),
                 declared.channelNames());
@@ -52,12 +57,18 @@ final class SiteScanner {
         countBeside();
     }
 
+    private String baseName(Path image) {
+        return nested.containsKey(image)
+                ? nested.get(image)
+                : ScanFiles.baseName(image).orElseThrow();
+    }
+
     SiteFolder scan(String called, Optional<Manifest> manifest, HeldOut heldOut) {
         if (images.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
                     "Folder " + sub("images") + " contains no image"
-                            + unsupported(path -> path.startsWith(sub("images")) && !SkippedFiles.isHidden(path))
+                            + unsupported(path -> path.startsWith(sub("images")) && !Listing.isHidden(path))
                                     .map(SiteScanner::howToConvert)
                                     .orElse(". The supported formats are " + ScanFiles.FORMATS + "."));
         }
@@ -130,7 +141,22 @@ final class SiteScanner {
                     + ".nii.gz, as docs/troubleshooting.md shows under ADG-204, and check it with inspect --sheet."
                     + " Otherwise use one picture per case, without subfolders.";
         }
+        List<Path> series = nestedSeries(entry);
+        if (!series.isEmpty()) {
+            return only + ", a folder with the DICOM series "
+                    + Listing.some(series.stream()
+                            .map(one -> entry.relativize(one).toString())
+                            .toList()) + ". Keep only the labelled one, or move several channels up as "
+                    + entry.getFileName() + "_0000 and so on.";
+        }
         return only + ". Convert it to " + ScanFiles.FORMATS + ".";
+    }
+
+    /** The series in the subfolders of a folder that has no scan of its own. */
+    private static List<Path> nestedSeries(Path entry) {
+        List<Path> series =
+                Files.isDirectory(entry) && !Listing.isHidden(entry) ? VolumeFiles.seriesBelow(entry) : List.of();
+        return series.contains(entry) ? List.of() : series;
     }
 
     private Path sub(String kind) {
@@ -174,10 +200,10 @@ final class SiteScanner {
             }
             cases.add(files);
         }
-        Set<ScanFiles> used = cases.stream().map(CaseFiles::scan).collect(Collectors.toSet());
+        Set<Path> used = cases.stream().map(CaseFiles::image).collect(Collectors.toSet());
         Stream.concat(
                         images.values().stream()
-                                .filter(scan -> !used.contains(scan))
+                                .filter(scan -> !used.contains(scan.first()))
                                 .map(ScanFiles::first),
                         labels.values().stream().filter(label -> !labelled.containsKey(label)))
                 .forEach(skipped::addUnlisted);
@@ -212,7 +238,11 @@ final class SiteScanner {
                                 + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
             }
             for (Path entry : Listing.all(folder.resolve(kind + ending))) {
-                if (ScanFiles.baseName(entry).isPresent()) {
+                List<Path> series = kind.equals("images") ? nestedSeries(entry) : List.of();
+                if (series.size() == 1) {
+                    nested.put(series.get(0), Listing.name(Listing.requireDecodable(entry)));
+                    entries.add(series.get(0));
+                } else if (series.isEmpty() && ScanFiles.baseName(entry).isPresent()) {
                     entries.add(Listing.requireDecodable(entry));
                 } else if (kind.equals("labels") && VolumeFiles.isSegmentFolder(entry)) {
                     entries.add(Listing.requireDecodable(entry));
@@ -221,9 +251,11 @@ final class SiteScanner {
                                     || VolumeFiles.baseName(file).isEmpty())
                             .filter(file -> !VolumeFiles.isCompanion(file))
                             .forEach(skipped::addInside);
-                } else if (!VolumeFiles.isCompanion(entry)) {
-                    skipped.addInside(entry);
+                } else {
                     unsupported.add(entry);
+                    if (!VolumeFiles.isCompanion(entry)) {
+                        skipped.addInside(entry);
+                    }
                 }
             }
         }

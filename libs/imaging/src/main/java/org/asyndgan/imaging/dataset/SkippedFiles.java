@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
@@ -29,9 +28,6 @@ public record SkippedFiles(
     private static final int SEARCH_DEPTH = 2;
 
     private static final String WEBP = ".webp";
-
-    /** Files that operating systems create. */
-    private static final Set<String> SYSTEM = Set.of("thumbs.db", "desktop.ini", "@eadir", "__macosx");
 
     public SkippedFiles {
         counts = Map.copyOf(counts);
@@ -134,7 +130,7 @@ public record SkippedFiles(
     }
 
     private static boolean holdsImages(Path entry, int depth) {
-        if (isHidden(entry)) {
+        if (Listing.isHidden(entry)) {
             return false;
         }
         try {
@@ -146,11 +142,6 @@ public record SkippedFiles(
             // An unreadable folder that is not used must not stop a run.
             return false;
         }
-    }
-
-    static boolean isHidden(Path entry) {
-        String name = entry.getFileName().toString();
-        return name.startsWith(".") || SYSTEM.contains(name.toLowerCase(Locale.ROOT));
     }
 
     /** Accumulates the counts while a folder is listed. */
@@ -178,14 +169,14 @@ public record SkippedFiles(
         }
 
         void addBeside(Path entry) {
-            add(isHidden(entry) ? Reason.HIDDEN : Reason.BESIDE);
+            add(Listing.isHidden(entry) ? Reason.HIDDEN : Reason.BESIDE);
             if (holdsImages(entry, SEARCH_DEPTH)) {
                 images.add(entry);
             }
         }
 
         private static Reason reason(Path entry) {
-            if (isHidden(entry)) {
+            if (Listing.isHidden(entry)) {
                 return Reason.HIDDEN;
             }
             if (Files.notExists(entry) && Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {

@@ -43,7 +43,8 @@ public enum WarningCode {
     SWAPPED_LABELS(Severity.SERIOUS),
     SWAPPED_CHANNELS(Severity.SERIOUS),
     SPACING_UNITS(Severity.SERIOUS),
-    FLIPPED_SITE(Severity.MINOR),
+    FLIPPED_SITE(Severity.SERIOUS),
+    MIXED_CONVENTIONS(Severity.SERIOUS),
     FIELD_OF_VIEW(Severity.MINOR),
     SLICE_SPACING(Severity.MINOR),
     CLASS_SIZE(Severity.MINOR),
@@ -95,7 +96,8 @@ public enum WarningCode {
         return codes;
     }
 
-    boolean isSerious() {
+    /** Whether the warning stops a run unless it is accepted. */
+    public boolean isSerious() {
         return severity == Severity.SERIOUS;
     }
 

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelCoverage;
@@ -27,34 +26,16 @@ public record CaseFacts(
         Map<Integer, ClassSums> classes,
         List<String> remarks) {
 
-    static CaseFacts of(LoadedCase loaded) {
+    public static CaseFacts of(LoadedCase loaded) {
         Scan scan = loaded.scan();
-        double[] spacing = scan.spacing();
-        Plane plane = scan.volume().map(Slices::plane).orElse(Plane.NONE);
-        var grid = new Grid(plane, scan.slices(), scan.height(), scan.width(), spacing[0], spacing[1], spacing[2]);
         return new CaseFacts(
-                grid,
+                Grid.of(scan),
                 new Channels(
                         scan.channelNumbers(), scan.channelNames(), scan.suggestedChannels(), scan.constantChannels()),
                 Pixels.of(loaded),
                 Labels.of(loaded),
-                classesOf(loaded, grid),
+                ClassSums.of(scan, loaded.label()::at, scan.suggestedChannels()),
                 scan.volume().map(Slices::remarks).orElse(List.of()));
-    }
-
-    private static Map<Integer, ClassSums> classesOf(LoadedCase loaded, Grid grid) {
-        Map<Integer, ClassSums> classes = new TreeMap<>();
-        List<Modality> channels = loaded.scan().suggestedChannels();
-        for (int z = 0; z < grid.slices(); z++) {
-            int first = z * grid.height() * grid.width();
-            ClassSums.addAll(
-                    classes,
-                    ClassSums.ofSlice(
-                            grid,
-                            p -> loaded.label().at(first + p),
-                            loaded.scan().normalizedSlice(z, channels)));
-        }
-        return classes;
     }
 
     private static BigInteger digestOf(RawImage image) {
@@ -74,6 +55,12 @@ public record CaseFacts(
             double rowSpacing,
             double columnSpacing) {
 
+        static Grid of(Scan scan) {
+            double[] spacing = scan.spacing();
+            Plane plane = scan.volume().map(Slices::plane).orElse(Plane.NONE);
+            return new Grid(plane, scan.slices(), scan.height(), scan.width(), spacing[0], spacing[1], spacing[2]);
+        }
+
         /** The size of a slice at the run's scale, before padding. */
         public Resize scaled(DatasetSettings run) {
             return run.scaled(height, width, rowSpacing, columnSpacing);
@@ -85,6 +72,7 @@ public record CaseFacts(
     /** Describes the {@link Scan#preview}. A volume has an empty thumbnail. */
     record Pixels(
             BigInteger digest,
+            int hashOfAllChannels,
             int bits,
             int darkest,
             int brightest,
@@ -105,6 +93,7 @@ public record CaseFacts(
             List<Float> thumbnail = scan.volume().isEmpty() ? OrientationSurvey.thumbnail(image) : List.of();
             return new Pixels(
                     digestOf(image),
+                    scan.contentHash(),
                     image.bits(),
                     darkest,
                     brightest,
@@ -122,6 +111,8 @@ public record CaseFacts(
     /** Describes the label, of whose {@code pixels} a number are {@code background}. */
     record Labels(
             BigInteger digest,
+            int hashOfIgnored,
+            List<Integer> storedValues,
             int pixels,
             int background,
             boolean whiteZero,
@@ -135,6 +126,8 @@ public record CaseFacts(
             survey.add(label);
             return new Labels(
                     digestOf(label),
+                    loaded.ignored().hashCode(),
+                    loaded.storedValues(),
                     label.size(),
                     label.histogram()[0],
                     loaded.isWhiteZero(),

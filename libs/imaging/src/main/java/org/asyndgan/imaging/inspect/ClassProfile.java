@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.base.PatientMinimum;
 
 /**
  * The typical appearance of one class at one site. Lengths are in the unit of the site's {@link Grid}.
@@ -23,6 +24,8 @@ public record ClassProfile(
     private static final double LENGTH_TOLERANCE = 0.15;
     private static final double POSITION_TOLERANCE = 0.05;
     private static final double INTENSITY_TOLERANCE = 0.15;
+
+    private static final double MAX_REGULAR_VARIATION = 0.2;
 
     public ClassProfile {
         SiteProfile.requireRange("the patients of a class", patients, 1, SiteProfile.MAX_COUNT);
@@ -61,6 +64,40 @@ public record ClassProfile(
                 Measure.of(patients, ClassSums::meanX),
                 Measure.of(patients, ClassSums::meanY),
                 intensities);
+    }
+
+    /** Combines the profiles of one or more sites. */
+    static ClassProfile pooled(List<ClassProfile> sites) {
+        Map<String, List<Measure>> byChannel = new TreeMap<>();
+        sites.forEach(site -> site.intensities.forEach((channel, intensity) ->
+                byChannel.computeIfAbsent(channel, first -> new ArrayList<>()).add(intensity)));
+        Map<String, Measure> intensities = new TreeMap<>();
+        byChannel.forEach((channel, all) -> intensities.put(channel, Measure.pooled(all, one -> one)));
+        return new ClassProfile(
+                PatientMinimum.COUNT,
+                Measure.pooled(sites, ClassProfile::size),
+                Measure.pooled(sites, ClassProfile::width),
+                Measure.pooled(sites, ClassProfile::x),
+                Measure.pooled(sites, ClassProfile::y),
+                intensities);
+    }
+
+    /** Takes the deviations of another profile, because one or two patients have no telling ones of their own. */
+    ClassProfile varyingLike(ClassProfile other) {
+        Map<String, Measure> varied = new TreeMap<>(intensities);
+        varied.replaceAll((channel, one) -> one.varyingLike(other.intensities.getOrDefault(channel, one)));
+        return new ClassProfile(
+                patients,
+                other.size.times(size.mean() / other.size.mean()),
+                other.width.times(width.mean() / other.width.mean()),
+                x.varyingLike(other.x),
+                y.varyingLike(other.y),
+                varied);
+    }
+
+    /** Whether the class has much the same size in all patients, as an organ has and a lesion has not. */
+    boolean isRegular() {
+        return size.deviation() <= MAX_REGULAR_VARIATION * size.mean();
     }
 
     ClassProfile withIntensities(Map<String, Measure> others) {

@@ -1,11 +1,14 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Scan;
 
 /**
  * Sums over the pixels of one class in a slice, a case or a patient.
@@ -43,6 +46,17 @@ public record ClassSums(
 
     double meanY() {
         return y / pixels;
+    }
+
+    /** Measures a case, given the label value at each position of its stacked slices, and its suggested channels. */
+    static Map<Integer, ClassSums> of(Scan scan, IntUnaryOperator label, List<Modality> channels) {
+        Map<Integer, ClassSums> classes = new TreeMap<>();
+        CaseFacts.Grid grid = CaseFacts.Grid.of(scan);
+        for (int z = 0; z < grid.slices(); z++) {
+            int first = z * grid.height() * grid.width();
+            addAll(classes, ofSlice(grid, p -> label.applyAsInt(first + p), scan.normalizedSlice(z, channels)));
+        }
+        return classes;
     }
 
     /**

@@ -53,6 +53,10 @@ public final class DataProfile {
         return sites;
     }
 
+    List<SiteProfile> training() {
+        return training;
+    }
+
     /** The number of sites that train. */
     public int trainingSites() {
         return training.size();

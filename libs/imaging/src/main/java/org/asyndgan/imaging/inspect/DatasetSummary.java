@@ -3,11 +3,13 @@ package org.asyndgan.imaging.inspect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Progress;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -49,11 +51,23 @@ public record DatasetSummary(
 
     /** Like {@link #of(DatasetFolder)}, with volumes sliced in this plane; {@link Plane#NONE} is the most common one. */
     public static DatasetSummary of(DatasetFolder folder, Plane plane) {
+        DatasetSummary summary =
+                of(folder, (site, file, labels) -> CaseFacts.of(LoadedCase.read(site, file, labels, plane)));
+        DataProfile profile = summary.profile();
+        // Slices and their orientation depend on the run's plane, which is known only now.
+        boolean isMixed = plane == Plane.NONE
+                && profile.grid().hasVolumes()
+                && profile.planes().size() > 1;
+        return isMixed ? of(folder, profile.grid().plane()) : summary;
+    }
+
+    /** Like {@link #of(DatasetFolder)}, for cases that the caller measures. */
+    public static DatasetSummary of(DatasetFolder folder, CaseReader cases) {
         List<Site> sites = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
         DuplicateImages duplicates = new DuplicateImages();
         for (SiteFolder site : folder.sites()) {
-            Site found = survey(site, plane, duplicates);
+            Site found = survey(site, cases, duplicates);
             sites.add(found);
             warnings.addAll(found.warnings());
         }
@@ -68,23 +82,16 @@ public record DatasetSummary(
             }
         }
         profile.requireWithinLimits("under " + folder.root());
-        if (plane == Plane.NONE
-                && profile.grid().hasVolumes()
-                && profile.planes().size() > 1) {
-            // Slices and their orientation depend on the run's plane, which is known only now.
-            return of(folder, profile.grid().plane());
-        }
+
         warnings.addAll(duplicates.warnings());
         return new DatasetSummary(sites, profile.classes(), profile, warnings, duplicates.notes());
     }
 
-    private static Site survey(SiteFolder site, Plane plane, DuplicateImages duplicates) {
+    private static Site survey(SiteFolder site, CaseReader cases, DuplicateImages duplicates) {
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading, duplicates);
         Progress.forEach(
-                "cases of " + site.name(),
-                site.cases(),
-                file -> survey.add(file, CaseFacts.of(LoadedCase.read(site, file, reading, plane))));
+                "cases of " + site.name(), site.cases(), file -> survey.add(file, cases.read(site, file, reading)));
         return survey.site();
     }
 
@@ -95,6 +102,11 @@ public record DatasetSummary(
 
     public int cases(Split split) {
         return sites.stream().mapToInt(site -> site.cases(split)).sum();
+    }
+
+    /** Measures one case. */
+    public interface CaseReader {
+        CaseFacts read(SiteFolder site, CaseFiles file, LabelReader labels);
     }
 
     /**
@@ -108,7 +120,8 @@ public record DatasetSummary(
      * @param brightest the largest pixel value in any image
      * @param colours the colour {@code #rrggbb} of each label value; empty unless the masks have unnamed RGB colours
      * @param foreground the mean fraction of foreground pixels, in [0, 1]
-     * @param contentHash a hash of each case's first channel, label and split
+     * @param contentHash a hash of each case's channels, spacing, label, patient and split
+     * @param storedValues the values in the label files, before any mapping
      * @param notes how the files are decoded, and which are skipped
      */
     public record Site(
@@ -123,6 +136,7 @@ public record DatasetSummary(
             double foreground,
             AnnotationSurvey annotation,
             int contentHash,
+            Set<Integer> storedValues,
             List<String> notes,
             List<Warning> warnings) {
 

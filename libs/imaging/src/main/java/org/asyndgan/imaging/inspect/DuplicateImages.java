@@ -25,7 +25,7 @@ final class DuplicateImages {
     /** Where an image was seen first. */
     private record Place(String name, Split split) {}
 
-    /** Records a case, and returns a hash of its image, label and split. */
+    /** Records a case, and returns a hash of its image, label, patient and split. */
     int add(String site, CaseFiles file, CaseFacts.Pixels image, CaseFacts.Labels label) {
         BigInteger digest = image.digest();
         masks.add(file.split(), digest, label);
@@ -39,7 +39,13 @@ final class DuplicateImages {
                 notes.add("Duplicate images: " + duplicate.name() + " and " + place.name());
             }
         }
-        return Objects.hash(digest, label.digest(), file.split().name());
+        return Objects.hash(
+                digest,
+                image.hashOfAllChannels(),
+                label.digest(),
+                label.hashOfIgnored(),
+                file.group(),
+                file.split().name());
     }
 
     /** Names the first few duplicates. */

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** The mean of a quantity over patients, and its standard deviation between them. */
@@ -24,6 +25,17 @@ public record Measure(double mean, double deviation) {
                 .map(value -> (value - mean) * (value - mean))
                 .sum();
         return new Measure(rounded(mean), rounded(Math.sqrt(squares / Math.max(1, values.length - 1))));
+    }
+
+    /** The mean and deviation of a patient from any of these equally likely sites. */
+    static <T> Measure pooled(List<T> sites, Function<T, Measure> quantity) {
+        List<Measure> all = sites.stream().map(quantity).toList();
+        double mean = all.stream().mapToDouble(Measure::mean).average().orElseThrow();
+        double variance = all.stream()
+                .mapToDouble(one -> Math.pow(one.deviation, 2) + Math.pow(one.mean - mean, 2))
+                .average()
+                .orElseThrow();
+        return new Measure(rounded(mean), rounded(Math.sqrt(variance)));
     }
 
     private static double rounded(double value) {
@@ -47,6 +59,11 @@ public record Measure(double mean, double deviation) {
     double relativeDistance(Measure other, double tolerance) {
         double variance = Math.pow(deviation / mean, 2) + Math.pow(other.deviation / other.mean, 2);
         return Math.pow(Math.log(mean) - Math.log(other.mean), 2) / (variance + tolerance * tolerance);
+    }
+
+    /** Takes the deviation of another measure. */
+    Measure varyingLike(Measure other) {
+        return new Measure(mean, other.deviation);
     }
 
     Measure times(double factor) {

@@ -279,7 +279,7 @@ public final class ProfileChecks {
     }
 
     /** The side of one of the run's pixels, in the unit of the grid. */
-    private static double pixel(Grid grid, DatasetSettings run) {
+    static double pixel(Grid grid, DatasetSettings run) {
         int side = (int) Math.round(grid.shorterSide() * (run.fit() == Fit.RESIZE ? grid.aspect() : 1));
         return side
                 * grid.pixelSpacing()

@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Warning;
@@ -15,15 +17,12 @@ import org.asyndgan.imaging.dataset.WarningCode;
 /**
  * Finds the sites that are the odd ones out: those that differ in the same respect from at least half of the sites.
  *
- * <p>If there is no majority, as with two sites, one warning names all sides. Not thread-safe.
+ * <p>If there is no majority, as with two sites, one warning names all sides, or each pair of sites that contradict each other. Not thread-safe.
  */
 final class SiteComparison {
 
-    /** Fewer patients say too little about the variation between them. */
-    private static final int MIN_PATIENTS = 3;
-
     private final Map<Integer, String> classNames;
-    private final Map<String, Map<Integer, ClassProfile>> sites = new TreeMap<>();
+    private final SortedMap<String, Map<Integer, ClassProfile>> sites = new TreeMap<>();
     private final Map<String, Grid> grids = new HashMap<>();
     private final Map<String, LabelMapping> mappings = new HashMap<>();
 
@@ -34,7 +33,7 @@ final class SiteComparison {
     /** Adds a site's classes by label value. All sites must use the same unit of length and the same channel names. */
     void add(String site, Map<Integer, ClassProfile> classes) {
         sites.put(site, new TreeMap<>(classes));
-        sites.get(site).values().removeIf(one -> one.patients() < MIN_PATIENTS);
+        sites.get(site).values().removeIf(one -> one.patients() < SitePair.MIN_PATIENTS);
     }
 
     void addGrid(String site, Grid grid) {
@@ -72,17 +71,50 @@ final class SiteComparison {
                                 + ", so check each and change only one side. " + String.join(" ", undecided.values())));
             }
         });
+        if (!hasAgreeingMajority()) {
+            warnings.addAll(contradictions(outliers.keySet()));
+        }
         return warnings;
+    }
+
+    private boolean hasAgreeingMajority() {
+        return sites.keySet().stream()
+                .anyMatch(site -> 2
+                                * sites.keySet().stream()
+                                        .filter(other ->
+                                                differences(site, other).isEmpty())
+                                        .count()
+                        > sites.size());
+    }
+
+    /** Sites with different faults split the vote, so that none of them is an outlier. */
+    private List<Warning> contradictions(Set<WarningCode> reported) {
+        List<Warning> warnings = new ArrayList<>();
+        for (String site : sites.keySet()) {
+            for (String other : sites.headMap(site).keySet()) {
+                differences(site, other).stream()
+                        .filter(difference -> difference.code().isSerious() && !reported.contains(difference.code()))
+                        .forEach(difference -> warnings.add(new Warning(
+                                difference.code(),
+                                "No majority of the sites agrees, so check both of these and change only one. Site "
+                                        + site + " differs from site " + other + ": " + difference.text())));
+            }
+        }
+        return warnings;
+    }
+
+    private List<SitePair.Difference> differences(String site, String other) {
+        var pair = new SitePair(moves -> adviceToMove(site, moves), sites.get(site), sites.get(other), classNames);
+        if (!grids.isEmpty()) {
+            pair.compareGrids(grids.get(site), grids.get(other));
+        }
+        return pair.differences();
     }
 
     private List<Outlier> outliersOf(String site) {
         Map<WarningCode, Map<SitePair.Difference, List<String>>> found = new TreeMap<>();
         for (String other : sites.keySet()) {
-            var pair = new SitePair(moves -> adviceToMove(site, moves), sites.get(site), sites.get(other), classNames);
-            if (!grids.isEmpty()) {
-                pair.compareGrids(grids.get(site), grids.get(other));
-            }
-            for (SitePair.Difference difference : pair.differences()) {
+            for (SitePair.Difference difference : differences(site, other)) {
                 found.computeIfAbsent(difference.code(), first -> new HashMap<>())
                         .computeIfAbsent(difference, first -> new ArrayList<>())
                         .add(other);

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +20,7 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.WarningCode;
 
 /**
- * Explains how a site differs from another one.
+ * Explains how a site differs from another one or from a run, or how a case differs from its site's others.
  *
  * <p>A cause is reported if undoing it removes most of the {@linkplain ClassProfile#distance distance} between the sites'
  * classes. The best one is undone first, so that it is not mistaken for another. What remains is reported as it is.
@@ -37,11 +39,20 @@ final class SitePair {
     private static final double OTHER_VIEW = 1.9;
     private static final int MAX_NAMED = 4;
 
+    /** The spacing is taken to be wrong if the classes differ in size by this factor, and the field of view differs with them. */
+    private static final double OTHER_SCALE = 1.6;
+
+    /** Fewer patients say too little about the variation between them. */
+    static final int MIN_PATIENTS = 3;
+
     private final Function<Map<Integer, Integer>, String> adviceToMove;
     private final Map<Integer, ClassProfile> theirs;
     private final Map<Integer, String> names;
     private final Map<WarningCode, Difference> found = new TreeMap<>();
     private Map<Integer, ClassProfile> own;
+
+    /** Their field of view divided by its own. */
+    private double viewRatio = 1;
 
     SitePair(
             Function<Map<Integer, Integer>, String> adviceToMove,
@@ -49,13 +60,16 @@ final class SitePair {
             Map<Integer, ClassProfile> theirs,
             Map<Integer, String> names) {
         this.adviceToMove = adviceToMove;
-        this.own = own;
+        this.own = new TreeMap<>(own);
+        this.own.replaceAll(
+                (value, one) -> one.patients() < MIN_PATIENTS ? one.varyingLike(theirs.getOrDefault(value, one)) : one);
         this.theirs = theirs;
         this.names = names;
     }
 
     /** Compares the geometry of volumes. Call it before {@link #differences}. */
     void compareGrids(Grid grid, Grid other) {
+        compareViews(grid.fieldOfView(), other.fieldOfView());
         double view = ratio(grid.fieldOfView(), other.fieldOfView());
         String has = "its field of view is " + grid.format(grid.fieldOfView());
         if (view >= OTHER_UNIT && ratio(grid.pixelSpacing(), other.pixelSpacing()) >= OTHER_UNIT) {
@@ -80,6 +94,11 @@ final class SitePair {
                     "its slices are " + grid.format(grid.sliceSpacing())
                             + " apart. If that is not its protocol, correct its headers.");
         }
+    }
+
+    /** Lets a wrong spacing count as a cause, without reporting the other differences of the grids. */
+    void compareViews(double view, double theirView) {
+        viewRatio = theirView / view;
     }
 
     private static double ratio(double one, double other) {
@@ -110,10 +129,43 @@ final class SitePair {
     }
 
     private Optional<Cause> bestCause() {
-        return Stream.of(swappedLabels(), swappedChannels(), turned())
+        Optional<Cause> turn = turned().or(this::turnedAndSwapped);
+        return Stream.of(swappedLabels(), swappedChannels(), turn, rescaled())
                 .flatMap(Optional::stream)
                 .filter(cause -> !found.containsKey(cause.difference().code()))
                 .max(Comparator.comparingDouble(Cause::gain));
+    }
+
+    /** Returns the cause that explains the most, if undoing it reduces the distance by at least this much. */
+    Optional<Difference> mainCause(double minGain) {
+        if (distance(own, shared(), ClassProfile::distance) < minGain) {
+            return Optional.empty();
+        }
+        return bestCause().filter(cause -> cause.gain() >= minGain).map(Cause::difference);
+    }
+
+    private Optional<Cause> rescaled() {
+        double factor = Math.exp(shared().stream()
+                .mapToDouble(value -> Math.log(
+                        theirs.get(value).size().mean() / own.get(value).size().mean()))
+                .average()
+                .orElse(0));
+        if (ratio(factor, 1) < OTHER_SCALE || ratio(factor, viewRatio) >= ratio(viewRatio, 1)) {
+            return Optional.empty();
+        }
+        Map<Integer, ClassProfile> undone = changed(one -> one.scaled(factor));
+        double before = distance(own, shared(), ClassProfile::sizeDistance);
+        double after = distance(undone, shared(), ClassProfile::sizeDistance);
+        String text = String.format(
+                Locale.ROOT,
+                "its classes are about %.1f times as %s, and its field of view differs with them."
+                        + " Compare the pixel spacing in the headers of its images and labels with the scanner's, and correct it.",
+                ratio(factor, 1),
+                factor > 1 ? "small" : "large");
+        return explains(before, after)
+                ? Optional.of(
+                        new Cause(new Difference(WarningCode.SPACING_UNITS, shared(), text), undone, before - after))
+                : Optional.empty();
     }
 
     private Optional<Cause> swappedLabels() {
@@ -191,16 +243,33 @@ final class SitePair {
     }
 
     private Optional<Cause> turned() {
-        double before = distance(own, shared(), ClassProfile::positionDistance);
+        return bestTurn(
+                distance(own, shared(), ClassProfile::positionDistance),
+                undone -> distance(undone, shared(), ClassProfile::positionDistance));
+    }
+
+    /** Each of the two faults can hide the other. Once the turn is undone, the swap is found as usual. */
+    private Optional<Cause> turnedAndSwapped() {
+        double before = distance(own, shared(), ClassProfile::distance);
+        if (before < FAR || swappedLabels().isPresent()) {
+            return Optional.empty();
+        }
+        return bestTurn(before, undone -> new SitePair(adviceToMove, undone, theirs, names)
+                .swappedLabels()
+                .map(swap -> distance(swap.undone(), swap.undone().keySet(), ClassProfile::distance))
+                .orElse(before));
+    }
+
+    private Optional<Cause> bestTurn(double before, ToDoubleFunction<Map<Integer, ClassProfile>> remaining) {
         Optional<Cause> best = Optional.empty();
         for (Turn turn : Turn.values()) {
             Map<Integer, ClassProfile> undone = changed(turn::of);
-            double after = distance(undone, shared(), ClassProfile::positionDistance);
+            double after = remaining.applyAsDouble(undone);
             // A later, less common turn must fit clearly better.
             if (explains(before, after)
                     && (best.isEmpty() || before - after > best.get().gain() + 1)) {
                 String text = "its classes lie as if its images were " + turn.description
-                        + ". Check the orientation of its files.";
+                        + ". Look at the contact sheet of `asyndgan inspect`, and turn the images and labels back, or correct the orientation in their headers.";
                 best = Optional.of(
                         new Cause(new Difference(WarningCode.FLIPPED_SITE, shared(), text), undone, before - after));
             }

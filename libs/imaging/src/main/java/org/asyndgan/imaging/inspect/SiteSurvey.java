@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -40,6 +41,8 @@ final class SiteSurvey {
     private final Set<String> remarks = new LinkedHashSet<>();
     private final AnnotationSurvey annotation;
     private final Map<String, List<CaseFiles>> constantChannels = new TreeMap<>();
+    private final CaseComparison comparison = new CaseComparison();
+    private final Set<Integer> storedValues = new TreeSet<>();
     private int trainImages;
     private int bits = 8;
     private int darkest = Integer.MAX_VALUE;
@@ -85,6 +88,8 @@ final class SiteSurvey {
         foreground += 1 - (double) label.background() / label.pixels();
         requireFewValues(file);
         images.add(file, facts);
+        comparison.add(file, facts);
+        storedValues.addAll(label.storedValues());
         contentHash = 31 * contentHash + duplicates.add(folder.name(), file, image, label);
         remarks.addAll(facts.remarks());
         for (String channel : facts.channels().constant()) {
@@ -126,6 +131,7 @@ final class SiteSurvey {
                 foreground / cases,
                 annotation,
                 contentHash,
+                storedValues,
                 notes(),
                 warnings());
     }
@@ -239,6 +245,7 @@ final class SiteSurvey {
         }
         if (folder.classNames().keySet().containsAll(labels.values().tailSet(1))) {
             // Named values are classes, whatever their shape.
+            warnings.addAll(comparison.warnings(folder));
             return warnings;
         }
         if (labels.isBlurred()) {
@@ -250,6 +257,8 @@ final class SiteSurvey {
                             site + ": the " + labels.values().size()
                                     + " label values look like instance ids, not classes; merge them with --label-map 1-65535=1. If"
                                     + " they are anatomical structures, group them, for example with --label-map 1-36=1,37-90=2."));
+        } else {
+            warnings.addAll(comparison.warnings(folder));
         }
         return warnings;
     }

@@ -89,7 +89,7 @@ final class DicomFile {
     /**
      * Reads a file that {@link #isOne} accepts.
      *
-     * @throws CodedException ADG-635 if it is damaged or its transfer syntax is unsupported
+     * @throws CodedException ADG-635 if it is damaged or its header is in an unsupported transfer syntax
      */
     static DicomFile read(Path path) {
         DicomFile file = new DicomFile(path);
@@ -143,7 +143,7 @@ final class DicomFile {
     private TransferSyntax transferSyntax() {
         String uid = text(Element.TRANSFER_SYNTAX).orElse("");
         return TransferSyntax.of(uid)
-                .filter(known -> known.reading().isOurs())
+                .filter(known -> known != TransferSyntax.BIG_ENDIAN)
                 .orElseThrow(() -> refused(TransferSyntax.refusal(uid)));
     }
 
@@ -226,6 +226,13 @@ final class DicomFile {
         return path;
     }
 
+    /** Fails with ADG-635 if only another program can decompress the pixels. */
+    void requireDecodable() {
+        if (!reading().isOurs()) {
+            throw refused(TransferSyntax.refusal(text(Element.TRANSFER_SYNTAX).orElse("")));
+        }
+    }
+
     /** The encoding of {@link Element#PIXELS}. */
     TransferSyntax.Reading reading() {
         return syntax.reading();
@@ -284,13 +291,20 @@ final class DicomFile {
     /** The decoded elements and their tags. */
     enum Element {
         TRANSFER_SYNTAX(0x00020010),
+        IMAGE_TYPE(0x00080008),
+        SOP_CLASS(0x00080016),
+        SOP_INSTANCE(0x00080018),
         MODALITY(0x00080060),
         PATIENT_ID(0x00100020),
         THICKNESS(0x00180050),
+        ECHO(0x00180086),
         SERIES(0x0020000e),
+        SERIES_NUMBER(0x00200011),
+        ACQUISITION(0x00200012),
         INSTANCE_NUMBER(0x00200013),
         POSITION(0x00200032),
         ORIENTATION(0x00200037),
+        TEMPORAL_POSITION(0x00200100),
         SAMPLES_PER_PIXEL(0x00280002),
         PHOTOMETRIC(0x00280004),
         FRAMES(0x00280008),

@@ -2,16 +2,12 @@ package org.asyndgan.imaging.volume;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.DicomFile.Element;
@@ -31,20 +27,18 @@ final class DicomSeries {
     /** Slice gaps that exceed the smallest by more than this fraction are reported. */
     private static final double UNEVEN = 0.1;
 
-    private static final Set<String> ANNOTATIONS = Set.of("SR", "PR", "KO", "DOC", "REG", "RTSTRUCT", "RTPLAN");
-
     /** A folder with one series, or a single slice in a .dcm file. */
     static final VolumeFormat FORMAT = new VolumeFormat() {
         @Override
         public Optional<String> baseName(Path entry) {
             Optional<String> name =
                     Files.isDirectory(entry) ? Optional.of(Listing.name(entry)) : VolumeFormat.without("\\.dcm", entry);
-            return name.filter(unused -> files(entry).findAny().isPresent());
+            return name.filter(unused -> DicomScan.filesOf(entry).findAny().isPresent());
         }
 
         @Override
         public List<Volume> read(Path entry, Use use) {
-            return List.of(DicomSeries.read(entry, use));
+            return List.of(DicomSeries.read(onlyScan(entry), use));
         }
     };
 
@@ -62,61 +56,67 @@ final class DicomSeries {
     /** Returns the PatientID of the first file, if it has one and can be read. */
     static Optional<String> patientId(Path entry) {
         try {
-            return files(entry).findFirst().flatMap(file -> DicomFile.read(file).text(Element.PATIENT_ID));
+            return DicomScan.filesOf(entry).findFirst().flatMap(file -> DicomFile.read(file)
+                    .text(Element.PATIENT_ID));
         } catch (CodedException e) {
             // Loading the case will fail, and explain why.
             return Optional.empty();
         }
     }
 
-    /** Whether all files of a series are reports, contours or other objects that have no pixels. */
+    /** Whether all files of a series are reports, contours, doses or other objects that are no scan. */
     static boolean isAnnotation(Path entry) {
         try {
             return FORMAT.baseName(entry).isPresent()
-                    && files(entry)
-                            .allMatch(file -> ANNOTATIONS.contains(
-                                    DicomFile.read(file).text(Element.MODALITY).orElse("")));
+                    && DicomScan.filesOf(entry).map(DicomFile::read).noneMatch(DicomScan::isImage);
         } catch (CodedException e) {
             // Loading the series will fail, and explain why.
             return false;
         }
     }
 
-    private static Stream<Path> files(Path entry) {
-        return (Files.isDirectory(entry) ? Listing.of(entry) : List.of(entry))
-                .stream()
-                        .filter(file -> Files.isRegularFile(file)
-                                && !Listing.name(file).equalsIgnoreCase("DICOMDIR")
-                                && DicomFile.isOne(file));
+    private static DicomScan onlyScan(Path entry) {
+        List<DicomScan> scans = DicomScan.in(entry);
+        if (scans.isEmpty()) {
+            throw refused(entry, whyNoScan(entry));
+        }
+        if (scans.size() > 1) {
+            throw refused(
+                    entry,
+                    "it holds " + scans.size() + " scans ("
+                            + Listing.some(scans.stream().map(DicomScan::name).toList())
+                            + "), and only you know which one is labelled. dcm2niix -z y -f %f-%s -o OUT IN writes one file for each;"
+                            + " replace the folder by the labelled one as CASE.nii.gz, or by several channels as CASE_0000.nii.gz and so on");
+        }
+        return scans.get(0);
+    }
+
+    private static String whyNoScan(Path entry) {
+        List<String> modalities = DicomScan.filesOf(entry)
+                .flatMap(file -> DicomFile.read(file).text(Element.MODALITY).stream())
+                .toList();
+        if (modalities.contains("RTSTRUCT")) {
+            return "it contains contours (RTSTRUCT) but no pixels. Replace it by the masks of plastimatch convert --input FILE"
+                    + " --referenced-ct images/CASE --output-prefix labels/CASE --prefix-format nii.gz, or by those of dcmrtstruct2nii";
+        }
+        return modalities.contains("SEG")
+                ? DicomSlice.SEGMENTATION
+                : "none of its files is a DICOM image, apart from any doses, localisers and screen captures. Export the scan itself";
     }
 
     /**
-     * Reads all DICOM images of a folder as one volume and skips other files.
+     * Reads the files of a scan as one volume.
      *
      * @param use whether the series holds images or labels; padding values are ignored for labels
-     * @throws CodedException ADG-635 if there is no image, more than one series, or an invalid file
+     * @throws CodedException ADG-635 if a file is invalid, or the files do not form a volume
      */
-    private static Volume read(Path folder, Use use) {
-        List<DicomSlice> slices = new ArrayList<>();
-        boolean hasContours = false;
-        for (Path path : files(folder).toList()) {
-            DicomFile file = DicomFile.read(path);
-            if (file.has(Element.ROWS)) {
-                slices.add(DicomSlice.of(file, use));
-            }
-            hasContours |= file.text(Element.MODALITY).orElse("").equals("RTSTRUCT");
-        }
-        if (slices.isEmpty()) {
-            throw refused(
-                    folder,
-                    hasContours
-                            ? "it contains contours (RTSTRUCT) but no pixels. Convert them to NIfTI with plastimatch"
-                                    + " convert or dcmrtstruct2nii, and use that as the patient's labels"
-                            : "none of its files is a DICOM image; subfolders are not searched");
-        }
-        DicomSeries series = new DicomSeries(folder, slices);
+    static Volume read(DicomScan scan, Use use) {
+        DicomSeries series = new DicomSeries(
+                scan.entry(),
+                scan.files().stream()
+                        .map(file -> DicomSlice.of(DicomFile.read(file), use))
+                        .toList());
         series.requireNoDamagedSlice();
-        series.requireOneSeries();
         series.requireUniformSlices();
         series.requireDistinctPositions();
         return series.volume();
@@ -137,19 +137,6 @@ final class DicomSeries {
     /** What the files of one series have in common: a DICOM extension, or else the name without its decimal or hexadecimal numbers. */
     private static String namePattern(String name) {
         return name.matches("(?i).*\\.(dcm|ima)") ? ".dcm" : name.replaceAll("[\\p{XDigit}-]{8,}|\\d+", "0");
-    }
-
-    private void requireOneSeries() {
-        Map<String, DicomSlice> firsts = new LinkedHashMap<>();
-        slices.forEach(slice -> firsts.putIfAbsent(slice.series(), slice));
-        if (firsts.size() > 1) {
-            List<String> names =
-                    firsts.values().stream().map(DicomSlice::file).sorted().toList();
-            throw refused(
-                    folder,
-                    "it holds " + firsts.size() + " series, with " + names.get(0) + " in one and " + names.get(1)
-                            + " in another. Keep only the files of one");
-        }
     }
 
     private void requireUniformSlices() {

@@ -11,7 +11,6 @@ import org.asyndgan.imaging.volume.VolumeFormat.Use;
  * One slice of a series, with the rescale slope and intercept applied.
  *
  * @param file the file name, for error messages
- * @param series SeriesInstanceUID; empty if missing
  * @param number InstanceNumber
  * @param place position and orientation
  * @param spacing PixelSpacing [2]: row and column spacing, mm; length 0 if missing
@@ -22,7 +21,6 @@ import org.asyndgan.imaging.volume.VolumeFormat.Use;
 @SuppressWarnings("ArrayRecordComponent") // handed from reader to series, never compared
 record DicomSlice(
         String file,
-        String series,
         Optional<Double> number,
         Optional<Place> place,
         double[] spacing,
@@ -31,6 +29,10 @@ record DicomSlice(
         boolean isInverted,
         double rounding,
         float[] values) {
+
+    static final String SEGMENTATION =
+            "it is a segmentation object (DICOM SEG), which is not supported. Convert it with"
+                    + " segimage2itkimage --inputDICOM FILE --outputDirectory labels/CASE of dcmqi, and keep the meta.json that it writes";
 
     /**
      * The image plane (PS3.3, C.7.6.2.1.1).
@@ -60,7 +62,6 @@ record DicomSlice(
         DicomPixels pixels = DicomPixels.of(file, height * width, use);
         return new DicomSlice(
                 file.path().getFileName().toString(),
-                file.text(Element.SERIES).orElse(""),
                 file.numbers(Element.INSTANCE_NUMBER, 1).map(one -> one[0]),
                 place(file, spacing),
                 spacing,
@@ -73,16 +74,14 @@ record DicomSlice(
 
     private static void requireSupported(DicomFile file, Use use) {
         double frames = file.numbers(Element.FRAMES, 1).orElse(new double[] {1})[0];
-        if (file.has(Element.SEGMENTATION_TYPE)
-                || file.text(Element.MODALITY).orElse("").equals("SEG")) {
-            throw file.refused("it is a segmentation object (DICOM SEG), which is not supported. Convert it to NIfTI"
-                    + " with segimage2itkimage of dcmqi (--outputType nii --mergeSegments) and use that as the"
-                    + " patient's labels");
+        if (file.has(Element.SEGMENTATION_TYPE)) {
+            throw file.refused(SEGMENTATION);
         }
+        file.requireDecodable();
         if (frames != 1 || file.has(Element.FUNCTIONAL_GROUPS)) {
             throw file.refused(
                     "it is enhanced multi-frame DICOM, with several slices per file (here " + Math.round(frames)
-                            + "). Convert the series to NIfTI with dcm2niix -z y -o OUT IN, or export it as classic"
+                            + "). Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN, or export it as classic"
                             + " DICOM, one slice per file");
         }
         String photometric = file.text(Element.PHOTOMETRIC).orElse("not given");
@@ -96,7 +95,7 @@ record DicomSlice(
         }
         if (file.has(Element.LOOKUP_TABLE)) {
             throw file.refused("it has a Modality LUT, but only slope and intercept are supported."
-                    + " Convert the series to NIfTI with dcm2niix -z y -o OUT IN");
+                    + " Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN");
         }
     }
 

@@ -63,14 +63,14 @@ final class Geometry {
         for (int k = 0; k < corners.length; k++) {
             if (Vector.length(Vector.minus(corners[k], Vector.plus(corners[0], k, axes[2]))) > TOLERANCE * spacing(2)) {
                 return Optional.of(
-                        "its slices are unevenly spaced, which NIfTI cannot express, so the two match only slice by slice");
+                        "its slices are unevenly spaced, which NIfTI cannot express, so the two match only slice by slice. If no slice is missing, convert the series with dcm2niix, and segment the file whose name has Eq");
             }
         }
         boolean isSheared = IntStream.range(0, 2)
                 .anyMatch(axis -> Math.abs(Vector.dot(axes[axis], axes[2])) > MAX_SHEAR * spacing(axis) * spacing(2));
         return isSheared
                 ? Optional.of(
-                        "its slices are sheared, as by a gantry tilt, and tools based on ITK refuse such a NIfTI file")
+                        "its slices are sheared, as by a gantry tilt, and tools based on ITK refuse such a NIfTI file. Convert the series with dcm2niix, and segment the file whose name has Tilt")
                 : Optional.empty();
     }
 

@@ -8,6 +8,7 @@ import java.text.Normalizer;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -19,7 +20,21 @@ public final class Listing {
     /** The replacement character, which Java substitutes for bytes that the locale cannot decode. */
     private static final char UNKNOWN = '\ufffd';
 
+    /** What Windows, WSL, macOS and network drives add to a folder. WSL may store the colon as a private character. */
+    private static final Pattern SYSTEM = Pattern.compile(
+            "(?i)thumbs\\.db|desktop\\.ini|@eadir|__macosx|\\.DS_Store|\\._.*|.*[:\\uf03a]Zone\\.Identifier");
+
     private Listing() {}
+
+    /** Whether the entry is named like one that an operating system creates by itself. */
+    public static boolean isSystemFile(Path entry) {
+        return SYSTEM.matcher(name(entry)).matches();
+    }
+
+    /** Whether the entry is a dot file or a system file. */
+    public static boolean isHidden(Path entry) {
+        return name(entry).startsWith(".") || isSystemFile(entry);
+    }
 
     /** Lists all entries in order; fails with ADG-201 if the folder cannot be read. */
     public static List<Path> all(Path folder) {
@@ -37,8 +52,7 @@ public final class Listing {
     /** Lists the files and folders by NFC name, without hidden entries and broken links. */
     static List<Path> of(Path folder) {
         return all(folder).stream()
-                .filter(entry ->
-                        !name(entry).startsWith(".") && (Files.isDirectory(entry) || Files.isRegularFile(entry)))
+                .filter(entry -> !isHidden(entry) && (Files.isDirectory(entry) || Files.isRegularFile(entry)))
                 .map(Listing::requireDecodable)
                 .sorted(Comparator.comparing(Listing::name))
                 .toList();

@@ -50,8 +50,7 @@ public final class Slices {
     private final Set<String> remarks = new LinkedHashSet<>();
     private final Set<String> hiddenSegments = new TreeSet<>();
 
-    private Slices(Path first, Optional<Plane> wanted) {
-        List<Volume> volumes = VolumeFiles.read(first, Use.IMAGE);
+    private Slices(Path first, List<Volume> volumes, Optional<Plane> wanted) {
         this.first = first;
         this.grid = volumes.get(0).geometry();
         this.isPlaced = volumes.get(0).isPlaced();
@@ -75,7 +74,7 @@ public final class Slices {
      */
     public static Slices read(List<Path> files, Optional<Plane> plane) {
         try {
-            Slices slices = new Slices(files.get(0), plane);
+            Slices slices = new Slices(files.get(0), VolumeFiles.read(files.get(0), Use.IMAGE), plane);
             for (Path file : files.subList(1, files.size())) {
                 List<Volume> volumes = VolumeFiles.read(file, Use.IMAGE);
                 slices.add(file, volumes, slices.align(file, volumes.get(0), Use.IMAGE));
@@ -84,6 +83,11 @@ public final class Slices {
         } catch (OutOfMemoryError e) {
             throw VolumeFiles.tooLarge(files.get(0), e);
         }
+    }
+
+    /** Like {@link #read(List, Optional)}, for one of several scans in a folder. */
+    public static Slices read(DicomScan scan, Optional<Plane> plane) {
+        return new Slices(scan.entry(), List.of(DicomSeries.read(scan, Use.IMAGE)), plane);
     }
 
     private void add(Path file, List<Volume> volumes, AxisOrder along) {

@@ -62,7 +62,7 @@ enum TransferSyntax {
         RUN_LENGTHS(""),
         JPEG(""),
         GDCM("gdcmconv --raw IN OUT"),
-        PYDICOM("pydicom decompress IN OUT (pydicom 3 with pylibjpeg-openjpeg)");
+        PYDICOM("Dataset.decompress() of pydicom 3 with pylibjpeg-openjpeg");
 
         private final String tool;
 

@@ -2,10 +2,13 @@ package org.asyndgan.imaging.volume;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -20,6 +23,8 @@ public final class VolumeFiles {
 
     private static final List<VolumeFormat> READERS =
             List.of(new NiftiFile(), new NrrdFile(), new MetaImageFile(), DicomSeries.FORMAT);
+
+    private static final int MAX_EXPORT_DEPTH = 6;
 
     private VolumeFiles() {}
 
@@ -39,19 +44,33 @@ public final class VolumeFiles {
         return DicomSeries.patientId(entry);
     }
 
-    /** Returns whether the entry is a DICOM series without pixels, such as a dose report. */
+    /** Returns whether the entry is a DICOM series that is no scan, such as a dose or a report. */
     public static boolean isAnnotation(Path entry) {
         return DicomSeries.isAnnotation(entry);
     }
 
-    /** Returns whether the entry is a folder with one volume file per organ, as TotalSegmentator writes. */
-    public static boolean isSegmentFolder(Path entry) {
-        return !segmentFiles(entry).isEmpty();
+    /** Returns the folders with DICOM scans in a tree such as PATIENT/STUDY/SERIES. */
+    public static List<Path> seriesBelow(Path folder) {
+        try (Stream<Path> tree = Files.walk(folder, MAX_EXPORT_DEPTH, FileVisitOption.FOLLOW_LINKS)) {
+            return tree.filter(Files::isDirectory)
+                    .filter(inner -> baseName(inner).isPresent() && !isAnnotation(inner))
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            // The caller reports the folder as skipped.
+            return List.of();
+        }
     }
 
-    /** Returns whether the entry is named like the data file of a detached header: .raw, .zraw or .raw.gz. */
+    /** Returns whether the entry is a folder with one volume file per organ, as TotalSegmentator writes. */
+    public static boolean isSegmentFolder(Path entry) {
+        return !SegmentFolder.segments(entry).isEmpty();
+    }
+
+    /** Returns whether the entry is named like the data file of a detached header, or like what a converter writes beside a volume. */
     public static boolean isCompanion(Path entry) {
-        return VolumeFormat.without("\\.(raw|zraw|raw\\.gz)", entry).isPresent();
+        return VolumeFormat.without("\\.(raw|json|bval|bvec|zraw|raw\\.gz)", entry)
+                .isPresent();
     }
 
     /** Returns the file with the voxels if the entry is a detached header, such as an .mhd or .nhdr file. */
@@ -76,20 +95,10 @@ public final class VolumeFiles {
 
     static List<Segment> segments(Path label) {
         try {
-            return Files.isDirectory(label) ? segmentFiles(label) : NrrdFile.segments(label);
+            return Files.isDirectory(label) ? SegmentFolder.segments(label) : NrrdFile.segments(label);
         } catch (IOException e) {
             throw unreadable(label, e);
         }
-    }
-
-    private static List<Segment> segmentFiles(Path folder) {
-        if (!Files.isDirectory(folder) || baseName(folder).isPresent()) {
-            return List.of();
-        }
-        return Listing.of(folder).stream()
-                .filter(Files::isRegularFile)
-                .flatMap(file -> baseName(file).map(name -> new Segment(name, file, 0, Segment.ANY)).stream())
-                .toList();
     }
 
     /** Reads one volume per channel; fails with ADG-630, ADG-635 or ADG-636. */

@@ -37,7 +37,7 @@ class InspectionTest {
                         + ": 4 sites, 147 training and 39 test cases, channels R, G, B, label values 0, 255");
         assertThat(inspection.lines().get(1))
                 .isEqualTo(
-                        "  cytology: 39 train, 9 test; 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
+                        "  cytology: 39 train, 9 test (13 and 3 patients); 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
                                 + " pixels above 0");
         assertThat(inspection.findings())
                 .last()

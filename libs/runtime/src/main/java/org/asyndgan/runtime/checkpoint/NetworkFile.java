@@ -47,6 +47,18 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         return new NetworkFile(StateDictionary.of(parameters), metadata);
     }
 
+    /** Returns a copy with one more entry in its metadata, as JSON. */
+    public NetworkFile with(String key, Record value) {
+        Map<String, String> more = new TreeMap<>(metadata);
+        more.put(key, StateJson.write(value));
+        return new NetworkFile(tensors, more);
+    }
+
+    /** Reads what {@link #with} has added. */
+    public <T extends Record> Optional<T> find(String key, Class<T> type) {
+        return Optional.ofNullable(metadata.get(key)).map(json -> StateJson.read(json, type));
+    }
+
     /** Returns a copy of a refiner's file that also has the weights of its draft network. */
     public NetworkFile withDraft(Parameters draft) {
         Map<String, FloatTensor> all = new LinkedHashMap<>(tensors);

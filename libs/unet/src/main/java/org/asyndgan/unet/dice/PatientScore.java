@@ -1,5 +1,6 @@
 package org.asyndgan.unet.dice;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,17 @@ public record PatientScore(Map<String, Result> targets, int classes) {
     /** Whether any class is annotated. */
     public boolean hasGroundTruth() {
         return ofClasses().stream().anyMatch(Result::hasGroundTruth);
+    }
+
+    /** Whether the patient was searched for some class, and has none. */
+    @JsonIgnore
+    public boolean isHealthy() {
+        return !hasGroundTruth() && ofClasses().stream().anyMatch(one -> !Double.isNaN(one.pixels.specificity()));
+    }
+
+    /** The mean over the classes that are annotated or predicted; NaN if there is none. */
+    public double dice() {
+        return SegmentationScore.mean(ofClasses(), Result::dice);
     }
 
     /** The result for one class or region. */

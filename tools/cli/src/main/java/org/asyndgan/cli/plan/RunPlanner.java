@@ -112,7 +112,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 "discriminator.totalWeight",
                 run.weighting() == SiteWeighting.EQUAL ? data.trainingSites() : data.trainingImages());
         run.requireNetworksFit();
-        return run;
+        return choose(run, "image.classProfiles", run.conventions().describe(data));
     }
 
     /** Keeps only as many batches open as suit Muon, but one for each site. */

@@ -36,7 +36,8 @@ final class ReportPage {
 
     private ReportPage() {}
 
-    static String html(RunReport report, String pictures, String previews, SyntheticFolder synthetic) {
+    static String html(
+            RunReport report, String predictions, String pictures, String previews, SyntheticFolder synthetic) {
         List<String> details = new ArrayList<>();
         if (!report.rounds().results().isEmpty()) {
             details.add(Html.details(
@@ -57,7 +58,13 @@ final class ReportPage {
                     "How to use the synthetic data set",
                     Html.note("Its images, its masks and a data card that describes them are in " + synthetic.path()
                             + ". This command trains nnU-Net on it:"),
-                    "<pre>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</pre>"));
+                    "<pre>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</pre>",
+                    Html.note(
+                            "This one adapts the run’s model to one hospital, and compares it with that hospital’s own:"),
+                    "<pre>"
+                            + Html.escaped("asyndgan evaluate --synthetic " + synthetic.path() + " --weights "
+                                    + synthetic.path().getParent() + " --data SITE --out evaluation")
+                            + "</pre>"));
         }
         List<List<String>> settings = new ArrayList<>();
         settings.add(List.of("total time", (long) Math.ceil(report.wallSeconds() / 60.0) + " min"));
@@ -69,7 +76,13 @@ final class ReportPage {
                         + " that it receives during training. " + gan.copyCheck()))
                 .orElse("");
         return new ResultPage(
-                        "AsynDGAN run " + report.run(), report.alarms(), report.scores(), pictures + copyCheck, details)
+                        "AsynDGAN run " + report.run(),
+                        report.alarms(),
+                        report.scores(),
+                        report.rounds().finalScores(),
+                        predictions,
+                        pictures + copyCheck,
+                        details)
                 .html();
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -17,10 +18,14 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunMemory;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.segmentation.evaluation.PredictionExamples;
 import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 
 /**
@@ -106,14 +111,29 @@ public record RunReport(
     /**
      * Writes {@code report.json} and {@code utility.csv}, then {@code report.html}.
      *
+     * @param predictions examples of the model's masks, as HTML
      * @param pictures real beside synthetic images, as HTML
      * @param previews images from the training, as HTML; may be empty
      * @throws CodedException ADG-703 if a file cannot be written
      */
-    public void writeTo(RunFolder folder, String pictures, String previews) {
+    public void writeTo(RunFolder folder, String predictions, String pictures, String previews) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());
         folder.write("utility.csv", utility().csv());
-        folder.write("report.html", ReportPage.html(this, pictures, previews, SyntheticFolder.of(folder.path())));
+        folder.write(
+                "report.html",
+                ReportPage.html(this, predictions, pictures, previews, SyntheticFolder.of(folder.path())));
+    }
+
+    /** Renders predictions of the final model in a trainer's state folder or, without one, of its synthetic U-Net. */
+    public String predictions(Path trainer, RunSettings settings, List<SiteFolder> tested) {
+        Optional<UNetScore> ofFinal = scores.stream()
+                .filter(score -> score.trainedOn().equals(TrainingSet.FINAL))
+                .findFirst();
+        return PredictionExamples.html(
+                trainer.resolve(ofFinal.isPresent() ? ModelFiles.FINAL : ModelFiles.NETWORK),
+                ofFinal.orElse(scores.get(0)),
+                settings,
+                tested);
     }
 
     @JsonIgnoreProperties("patients")

@@ -1,5 +1,6 @@
 package org.asyndgan.cli.report;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -30,20 +32,23 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Progress;
 import org.asyndgan.cli.plan.RunDisk;
 import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseWriter;
-import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.MaskFolder;
 import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.ScanFiles;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
@@ -168,7 +173,7 @@ public record SyntheticFolder(Path path) {
                             .matches("imagesTr/[^/.][^/]*_000\\d" + Pattern.quote(ending)))
                     .toList();
             Set<String> others = files.stream()
-                    .filter(file -> !isFinderFile(file))
+                    .filter(file -> !isSmallSystemFile(file))
                     .map(file -> path.relativize(file).toString())
                     .collect(Collectors.toCollection(TreeSet::new));
             others.removeAll(known);
@@ -189,9 +194,9 @@ public record SyntheticFolder(Path path) {
         }
     }
 
-    /** macOS adds such small files to a copied folder. */
-    private static boolean isFinderFile(Path file) {
-        return Listing.name(file).matches("\\.DS_Store|\\._.*") && file.toFile().length() <= 4L * MAX_BLOCK;
+    /** macOS and Windows add such files to a copied folder. */
+    private static boolean isSmallSystemFile(Path file) {
+        return Listing.isSystemFile(file) && file.toFile().length() <= 4L * MAX_BLOCK;
     }
 
     private TrainingSample sample(long index, RunSettings run) {
@@ -249,15 +254,64 @@ public record SyntheticFolder(Path path) {
         Files.writeString(path.resolve(ORIGIN_FILE), identity(run, samples.size(), checksum));
     }
 
-    /** Fails with ADG-220 if a site's class names contradict the run's. */
-    public void requireSameClasses(DatasetFolder own) {
+    /**
+     * Checks that no case is missing, and that the label files, which no copy check covers, hold only the classes.
+     *
+     * @throws CodedException ADG-460 otherwise
+     */
+    public void requireIntactCases() {
         RunSettings run = run();
-        for (SiteFolder site : own.sites()) {
-            Optional<String> conflict = run.classTable().conflictWith(site);
-            if (conflict.isPresent()) {
-                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict.get() + ".");
-            }
+        Map<String, ScanFiles> cases = ScanFiles.group(imageFiles(), name -> true, Map.of());
+        int declared = declaredCases();
+        if (cases.size() != declared) {
+            throw changed(
+                    "it has " + cases.size() + " cases, but its " + DatasetJson.FILE_NAME + " states " + declared);
         }
+        Progress.forEach("synthetic labels checked", List.copyOf(cases.values()), files -> {
+            Path label = path.resolve("labelsTr").resolve(files.name() + ending(run));
+            if (!Files.exists(label) || files.files().size() < (run.isRgb() ? 1 : run.channels())) {
+                throw changed("a file of the case " + files.name() + " is missing");
+            }
+            if (!valuesIn(label, run).allMatch(value -> isClass(value, run))) {
+                throw changed(label + " has other values than the classes, so it may be a real image");
+            }
+        });
+    }
+
+    private int declaredCases() {
+        try {
+            return exists()
+                    ? new ObjectMapper()
+                            .readTree(path.resolve(DatasetJson.FILE_NAME).toFile())
+                            .path("numTraining")
+                            .asInt()
+                    : 0;
+        } catch (IOException e) {
+            throw unreadable(DatasetJson.FILE_NAME, e);
+        }
+    }
+
+    private static DoubleStream valuesIn(Path label, RunSettings run) {
+        if (run.dataset().hasVolumes()) {
+            return Slices.read(List.of(label), Optional.empty()).channels().stream()
+                    .flatMap(Stream::of)
+                    .flatMapToDouble(slice -> IntStream.range(0, slice.length).mapToDouble(p -> slice[p]));
+        }
+        RawImage picture = ImageDecoder.read(label).shown();
+        return IntStream.range(0, picture.size()).mapToDouble(picture::at);
+    }
+
+    /** Labels hold class indices or, for a user's masks, the run's values. */
+    private static boolean isClass(double value, RunSettings run) {
+        List<Integer> labels = run.image().labels();
+        return value == (int) value && ((value >= 0 && value < labels.size()) || labels.contains((int) value));
+    }
+
+    private CodedException changed(String how) {
+        return new CodedException(
+                ErrorCode.OTHER_DATASET,
+                path + " is not as it was generated: " + how
+                        + ". Do not share it, and ask the centre for an unchanged copy.");
     }
 
     /**

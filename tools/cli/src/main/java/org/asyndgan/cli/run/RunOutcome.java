@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.SyntheticFolder;
 import org.asyndgan.segmentation.evaluation.Estimate;
+import org.asyndgan.segmentation.evaluation.HealthyPatients;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.TrainingSet;
@@ -16,7 +17,7 @@ import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
 
 /**
- * What a local run prints last, in at most 15 lines: the scores, the files, and what to try next.
+ * What a local run prints last, in about 15 lines: the scores, the files, and what to try next.
  *
  * @param scores starting with that of the U-Net on the synthetic images
  * @param warnings the number of warnings that were printed before
@@ -26,6 +27,7 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings)
     /** Returns the lines, with a last suggestion that suits the command. */
     List<String> lines(boolean isDemo) {
         List<String> lines = new ArrayList<>(dice());
+        new HealthyPatients(scores).summary().ifPresent(lines::add);
         if (warnings > 0) {
             lines.add("Read the " + (warnings == 1 ? "warning" : warnings + " warnings")
                     + " above before you use the data set.");
@@ -34,11 +36,12 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings)
         lines.add("The synthetic data set is in " + shown(synthetic.path()));
         lines.add("The report, with pictures, is " + shown(folder.report()));
         lines.add("What to try next:");
-        lines.add(
-                row("generate more cases", "./asyndgan generate --generator " + shown(folder.path()) + " --out more"));
         lines.add(row(
-                "segment new images",
-                "./asyndgan segment --weights " + shown(folder.path()) + " --predict DIR --out masks"));
+                "get a hospital's model",
+                "./asyndgan evaluate --synthetic " + shown(synthetic.path()) + " --weights " + shown(folder.path())
+                        + " \\"));
+        lines.add(row("", "  --data " + (isDemo ? "samples/nuclei/tissue" : "SITE") + " --out evaluation"));
+        lines.add(row("segment with it", "./asyndgan segment --weights evaluation --predict DIR --out masks"));
         lines.add(
                 isDemo
                         ? row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)")

@@ -9,6 +9,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
@@ -16,7 +17,7 @@ import org.asyndgan.cli.progress.TrainingWatch;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.RunReport.GanSummary;
 import org.asyndgan.cli.report.RunReport.SiteTraffic;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.cli.report.TypicalImages;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -41,6 +42,7 @@ import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.evaluation.Html;
 import org.asyndgan.segmentation.evaluation.Picture;
+import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.UNetScore;
 
 /** Records the events and previews of a local run, and builds its progress and report from them. */
@@ -122,10 +124,10 @@ final class RunRecorder {
             SampleFile samples,
             LocalBroker broker,
             List<String> copyAlarms) {
-        List<SiteDataset> sites = data.sites().stream()
-                .map(site -> data.load(site, run.with("image.body", false)))
-                .toList();
-        RealReferences real = RealReferences.of(sites, run);
+        Map<String, List<TrainingSample>> real = new TreeMap<>();
+        data.sites()
+                .forEach(site -> real.put(
+                        site.name(), SegmentationData.windows(run, data.load(site, run.with("image.body", false)))));
         List<TrainingSample> synthetic = samples.samples();
         Map<String, Number> generator = new TreeMap<>();
         watch.latest(Started.class).ifPresent(started -> generator.put("parameters", started.parameters()));
@@ -146,9 +148,10 @@ final class RunRecorder {
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(copyAlarms);
         String pictures = watch.latest(Shares.class)
-                .map(shares -> real.picturesBySite(synthetic, shares.sites(), run))
-                .orElseGet(() -> real.picturesBeside(synthetic, run));
-        report.writeTo(folder, pictures, previewPictures());
+                .map(shares -> TypicalImages.bySite(real, synthetic, shares.sites(), run))
+                .orElseGet(() -> TypicalImages.html(LazyList.concat(real.values()), synthetic, run));
+        report.writeTo(
+                folder, report.predictions(folder.path(), run, data.folder().sites()), pictures, previewPictures());
         return report;
     }
 

@@ -7,6 +7,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SyntheticFolder;
+import org.asyndgan.cli.report.TypicalImages;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.segmentation.worker.TrainerResult;
 import org.slf4j.Logger;
@@ -47,13 +48,20 @@ public final class TrainerReport {
     }
 
     private static void report(TrainerResult result, List<String> alarms) {
-        RealReferences real = RealReferences.of(result.real(), result.run());
+
         RunFolder folder = new RunFolder(result.state());
         RunReport report = RunReport.of(
                         result.run(), Map.of("data", result.testFolders()), result.start(), result.scores())
                 .with(result.rounds())
                 .withAlarms(alarms);
-        report.writeTo(folder, real.picturesBeside(result.synthetic().samples(), result.run()), "");
+        report.writeTo(
+                folder,
+                report.predictions(result.state(), result.run(), result.tested()),
+                TypicalImages.html(
+                        LazyList.concat(result.real().values()),
+                        result.synthetic().samples(),
+                        result.run()),
+                "");
         LOG.info("{}", report.verdict());
         LOG.info("Report: {}", folder.report());
     }

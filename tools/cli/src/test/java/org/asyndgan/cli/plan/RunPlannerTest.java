@@ -37,9 +37,14 @@ class RunPlannerTest {
 
     @Test
     void derivesTheImageSettingsFromTheDataAndTheRestFromThePreset() {
-        assertThat(plan(Map.of()))
+        assertThat(plan(Map.of()).image().classProfiles())
+                .singleElement()
+                .asString()
+                .startsWith("255: size=");
+        assertThat(plan(Map.of("image.classProfiles", List.of())))
                 .isEqualTo(Preset.DEFAULT
                         .settings()
+                        .with("image.classNames", List.of("background", "nucleus"))
                         .with(Map.of("maxStaleness", 18, "draft.steps", 1600, "steps", 1600 + 500))
                         .with("discriminator.totalWeight", nuclei.trainingImages())
                         .with(Map.of(

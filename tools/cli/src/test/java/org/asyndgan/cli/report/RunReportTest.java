@@ -55,7 +55,7 @@ class RunReportTest {
         assertThat(folder.resolve("utility.csv")).content().contains("mercy,own,5,own,0.8110");
         assertThat(json.get("scores"))
                 .extracting(uNet -> uNet.get("name").asText())
-                .containsExactly("asyndgan", "real-all", "real-mercy", "real-st-mary");
+                .containsExactly("synthetic", "real-all", "own-mercy", "own-st-mary");
     }
 
     /** The page's existence marks the run as finished. */
@@ -88,7 +88,7 @@ class RunReportTest {
     }
 
     @Test
-    void readsFromTheTopAndFoldsEveryTable() throws IOException {
+    void answersTheHospitalsQuestionFirstAndFoldsTheOtherTables() throws IOException {
         RunReport report = Reports.of(List.of("A class is <lost>."), OURS, POOLED, MERCY, OTHER)
                 .withAlarms(List.of("A copy."));
 
@@ -99,14 +99,18 @@ class RunReportTest {
                 .containsSubsequence(
                         "<p class=\"alarm\">A copy.</p>",
                         "<p class=\"alarm\">A class is &lt;lost&gt;.</p>",
+                        "is better for 2 of 2 sites",
+                        "0.842 / 0.811",
+                        "This page shows real images. Do not publish",
+                        "<p>predictions</p>",
                         "<p class=\"verdict\">A U-Net",
-                        "<p class=\"private\">This page shows real images. Do not publish",
-                        "<p>pictures</p>",
                         "synthetic images: 0.84 (0.84 to 0.84); all real images: 0.88 (0.88 to 0.88); site mercy",
-                        "<dt>own images</dt>")
+                        "<dt>own images</dt>",
+                        "<p>pictures</p>")
                 .containsOnlyOnce("<svg")
-                .doesNotContain("<table", "previews");
-        assertThat(html.replaceAll("(?s)<details>.*?</details>", "")).doesNotContain("<table");
+                .doesNotContain("previews");
+        assertThat(html.replaceAll("(?s)<details>.*?</details>", "")).containsOnlyOnce("<table");
+        assertThat(html).doesNotContain("<td>both</td>");
         assertThat(html).contains("<p>previews</p>", "<dt>pooled Dice</dt>", "<dt>gradients</dt>");
     }
 
@@ -133,7 +137,7 @@ class RunReportTest {
     }
 
     private Path write(RunReport report) {
-        report.writeTo(new RunFolder(folder), "<p>pictures</p>", "<p>previews</p>");
+        report.writeTo(new RunFolder(folder), "<p>predictions</p>", "<p>pictures</p>", "<p>previews</p>");
         return folder.resolve("report.html");
     }
 }

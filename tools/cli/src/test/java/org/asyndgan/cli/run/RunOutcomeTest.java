@@ -45,7 +45,8 @@ class RunOutcomeTest {
                         "2 warnings",
                         " runs/demo/synthetic",
                         " runs/demo/report.html",
-                        "./asyndgan generate --generator runs/demo ",
+                        "./asyndgan evaluate --synthetic runs/demo/synthetic ",
+                        "segment --weights evaluation",
                         "./asyndgan train --data");
     }
 

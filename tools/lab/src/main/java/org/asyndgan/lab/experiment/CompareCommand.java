@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "Trains further U-Nets for a finished run of train or demo, and compares them with the run's own.",
             "Finished U-Nets are kept in the run's folder."
         },
-        footer = "  ./asyndgan compare --run demo --train-on real-all,real-sites,fedavg")
+        footer = "  ./asyndgan compare --run demo --train-on real-all,own-sites,fedavg")
 public final class CompareCommand implements Runnable {
 
     @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
@@ -39,7 +39,7 @@ public final class CompareCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "real-all, real-sites, fedavg or asyndgan+real-sites. Default: all.")
+            description = "real-all, own-sites, fedavg or both-sites. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(

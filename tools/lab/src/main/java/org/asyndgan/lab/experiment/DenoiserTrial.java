@@ -151,7 +151,10 @@ final class DenoiserTrial {
             for (TrainingSample picture : pictures(slices, patient)) {
                 String name = Long.toHexString(random.nextLong()) + ".png";
                 Files.write(images.resolve(name), Drawing.image(picture.image(), run.isRgb()));
-                PngFile.write(folder.resolve("labels").resolve(name), picture.labels(), run.classTable());
+                PngFile.write(
+                        folder.resolve("labels").resolve(name),
+                        picture.labels(),
+                        run.image().labels());
                 manifest.add(name + ",train," + (weakness == Weakness.RARE_CLASS ? "p" + patient : ""));
             }
         }

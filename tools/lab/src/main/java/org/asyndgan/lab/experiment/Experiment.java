@@ -111,6 +111,7 @@ public final class Experiment {
         folder.writeText("utility.csv", utility.csv());
         folder.writeJson("utility.json", utility);
         folder.writeText(
-                "report.html", new ResultPage("AsynDGAN experiment", List.of(), scores, sheets, List.of()).html());
+                "report.html",
+                new ResultPage("AsynDGAN experiment", List.of(), scores, Map.of(), "", sheets, List.of()).html());
     }
 }

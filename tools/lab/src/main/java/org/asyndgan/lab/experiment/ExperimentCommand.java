@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  ./asyndgan experiment --data /data/brats --out runs/brats --sites-by-lesion-size 10",
             "  ./asyndgan experiment --data /data/brain --out runs/brain --tuning \\",
-            "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
+            "      --train-on real-all,own-sites,synthetic,both-sites"
         })
 @MainOptions({"--data", "--out", "--train-on", "--tuning", "--preset"})
 public final class ExperimentCommand implements Runnable {
@@ -61,8 +61,8 @@ public final class ExperimentCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description = "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), "
-                    + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
+            description = "Training sets to compare: real-all, own-SITE, fedavg (a federated U-Net), "
+                    + " synthetic, both-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             RoundsCommand.class,
             GaussiansCommand.class,
             GuardsCommand.class,
+            ConventionsCommand.class,
             AttackCommand.class,
             WeightAttackCommand.class
         })

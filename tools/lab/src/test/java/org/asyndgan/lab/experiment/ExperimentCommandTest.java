@@ -197,7 +197,7 @@ class ExperimentCommandTest {
     }
 
     private String[] experiment(String... more) {
-        return experimentOn("asyndgan+real-mercy", more);
+        return experimentOn("both-mercy", more);
     }
 
     private String[] experimentOn(String sets, String... more) {

@@ -67,12 +67,12 @@ class ExperimentTest {
                 .extracting(UNetScore::name, UNetScore::samples)
                 .containsExactly(
                         tuple("real-all", 8),
-                        tuple("real-east", 4),
-                        tuple("real-west", 4),
+                        tuple("own-east", 4),
+                        tuple("own-west", 4),
                         tuple("fedavg", 8),
-                        tuple("asyndgan", 32),
-                        tuple("asyndgan+real-east", 36),
-                        tuple("asyndgan+real-west", 36));
+                        tuple("synthetic", 32),
+                        tuple("both-east", 36),
+                        tuple("both-west", 36));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
         assertThat(observer.stages()).hasSize(7 + 1).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html")).content().contains("site west, both", "</html>");
@@ -106,30 +106,30 @@ class ExperimentTest {
 
     @Test
     void skipsFinishedGansAndUNets() throws IOException {
-        run("a", "fedavg", "asyndgan");
+        run("a", "fedavg", "synthetic");
         observer.stages().clear();
         Path score = folder.resolve("a/unets/fedavg-seed1.json");
         var scoredAt = Files.getLastModifiedTime(score);
 
-        run("a", "fedavg", "asyndgan+real-west");
+        run("a", "fedavg", "both-west");
 
-        assertThat(observer.stages()).containsExactly("U-Net on fedavg", "U-Net on asyndgan+real-west");
+        assertThat(observer.stages()).containsExactly("U-Net on fedavg", "U-Net on both-west");
         assertThat(Files.getLastModifiedTime(score)).isEqualTo(scoredAt);
     }
 
     @Test
     void givesTheSameResultWhateverElseIsTrained() {
-        List<UNetScore> alone = run("a", "asyndgan");
+        List<UNetScore> alone = run("a", "synthetic");
 
-        assertThat(run("b", "real-all", "asyndgan")).containsAll(alone);
+        assertThat(run("b", "real-all", "synthetic")).containsAll(alone);
     }
 
     @Test
     void fineTunesTheSameUNetWhetherItsPretrainingIsReusedOrRepeated() {
-        List<UNetScore> scores = run("a", "real-east", "asyndgan", "asyndgan+real-east");
+        List<UNetScore> scores = run("a", "own-east", "synthetic", "both-east");
 
         UNetScore both = scores.get(2);
-        assertThat(run("b", "asyndgan+real-east")).containsExactly(both);
+        assertThat(run("b", "both-east")).containsExactly(both);
         // Both see the same batches, so only their initial weights can explain the difference.
         assertThat(both.score()).isNotEqualTo(scores.get(0).score());
     }
@@ -161,7 +161,7 @@ class ExperimentTest {
                 .toList();
         List<UNetScore> scores = running.stream().map(CompletableFuture::join).toList();
 
-        assertThat(scores).isEqualTo(run("a", "real-all", "real-sites"));
+        assertThat(scores).isEqualTo(run("a", "real-all", "own-sites"));
         assertThat(comparison.score(baselines.get(0), List.of(), stop)).isEqualTo(scores.get(0));
     }
 
@@ -179,7 +179,7 @@ class ExperimentTest {
     void saysWhatCannotBeReadOrWritten() {
         Path file = results("a").writeText("pairs/asyndgan-seed1.json", "[{");
 
-        assertThatThrownBy(() -> run("a", "asyndgan"))
+        assertThatThrownBy(() -> run("a", "synthetic"))
                 .hasMessageStartingWith("File " + file + " cannot be read: ")
                 .hasMessageContainingAll("Delete", "ADG-624");
         assertThatThrownBy(() -> new ResultFolder(file).writeText("table.csv", ""))
@@ -205,7 +205,7 @@ class ExperimentTest {
         assertThat(TrainingSet.all(List.of("east", "west")))
                 .filteredOn(set -> comparison.validation(set).isEmpty())
                 .extracting(TrainingSet::name)
-                .containsExactly("real-east", "asyndgan+real-east");
+                .containsExactly("own-east", "both-east");
     }
 
     @Test
@@ -213,7 +213,7 @@ class ExperimentTest {
         // The lowest level has convolutions of 9 · 4096² weights, 0.6 GB each, and the heap holds five of each.
         run = run.with(Map.of("segmentation.width", 256, "segmentation.depth", 4, "image.size", 32));
 
-        assertThatThrownBy(() -> run("a", "asyndgan"))
+        assertThatThrownBy(() -> run("a", "synthetic"))
                 .hasMessageStartingWith("Networks and images need ")
                 .hasMessageEndingWith("(ADG-610)");
         assertThat(observer.stages()).isEmpty();

@@ -1,0 +1,110 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * How a run's classes are numbered and what they look like. Data is compared with it, as {@code inspect} compares two
+ * sites, wherever it meets the run, its data set or one of its networks.
+ *
+ * @param sourcePixels for pictures, the side of one of the run's pixels in pixels of its typical real picture
+ * @param usual by label value, with lengths in mm or in pixels of that picture; empty if the run was not planned from data
+ */
+public record Conventions(
+        ClassTable classes, DatasetSettings settings, double sourcePixels, Map<Integer, ClassProfile> usual) {
+
+    /** The mean distance of its organs from which a mask is reported. It is low, because a network draws organs more regular than they are. */
+    private static final double FAR = 6;
+
+    /** The distance of a missing organ, and the most that any one counts. */
+    private static final double MISSING = 3 * FAR;
+
+    /** Returns the lines of a run file that describe each class which five training patients of some site have. */
+    public List<String> describe(DataProfile data) {
+        Map<Integer, List<ClassProfile>> bySite = new TreeMap<>();
+        for (SiteProfile site : data.training()) {
+            measured(site).forEach((value, one) -> {
+                if (PatientMinimum.isMetBy(one.patients()) && classes.values().contains(value)) {
+                    bySite.computeIfAbsent(value, first -> new ArrayList<>()).add(one);
+                }
+            });
+        }
+        Map<Integer, ClassProfile> pooled = new TreeMap<>();
+        bySite.forEach((value, sites) -> pooled.put(value, ClassProfile.pooled(sites)));
+        return ClassProfileText.format(pooled);
+    }
+
+    private Map<Integer, ClassProfile> measured(SiteProfile site) {
+        Map<Integer, ClassProfile> own = site.classesIn(settings.channels());
+        if (!settings.hasVolumes()) {
+            own.replaceAll((value, one) -> one.scaled(sourcePixels / ProfileChecks.pixel(site.grid(), settings)));
+        }
+        return own;
+    }
+
+    /** Returns how each site differs from the run, with a remedy. The warnings name no file or patient. */
+    public List<Warning> compare(DataProfile data) {
+        List<Warning> warnings = new ArrayList<>();
+        data.sites().forEach((name, site) -> {
+            var pair = new SitePair(
+                    moves -> site.mapping().adviceToMove(name, moves), measured(site), usual, classes.names());
+            if (settings.hasVolumes() && site.grid().hasVolumes()) {
+                pair.compareViews(site.grid().fieldOfView(), settings.imageSize() * settings.spacing());
+            }
+            pair.differences()
+                    .forEach(difference -> warnings.add(new Warning(
+                            difference.code(),
+                            "Site " + name + " differs from the sites of the run: " + difference.text())));
+        });
+        return warnings;
+    }
+
+    /**
+     * Names the organs that a predicted mask lacks, or has at an unusual size, place or intensity. A picture may be any slice of an
+     * organ, so only the place counts there.
+     *
+     * @param mask class indices on the scan's grid, [slices · H, W]
+     */
+    public List<String> unusualOrgans(Scan scan, LabelMap mask) {
+        return unusualOrgans(
+                ClassSums.of(scan, p -> classes.values().get(mask.at(p)), scan.suggestedChannels()), scan.slices());
+    }
+
+    /** The same for a mask of this many slices that is measured already, by label value. */
+    public List<String> unusualOrgans(Map<Integer, ClassSums> mask, int slices) {
+        Map<Integer, ClassProfile> found = ClassProfile.of(List.of(mask));
+        boolean isWhole = settings.hasVolumes() && slices > 1;
+        Map<String, Double> distances = new LinkedHashMap<>();
+        for (int k = 1; k < classes.classes(); k++) {
+            ClassProfile organ = usual.get(classes.values().get(k));
+            ClassProfile own = found.get(classes.values().get(k));
+            if (organ != null && organ.isRegular() && (own != null || isWhole)) {
+                distances.put(
+                        classes.name(k),
+                        own == null ? MISSING : Math.min(MISSING, distance(own.varyingLike(organ), organ, isWhole)));
+            }
+        }
+        // A disease may change one organ, but a wrong header changes all.
+        double mean = distances.values().stream()
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElse(0);
+
+        distances.values().removeIf(distance -> distance < FAR);
+        return mean < FAR ? List.of() : List.copyOf(distances.keySet());
+    }
+
+    /** A network may draw an organ of the usual size where there is none, which only its intensity reveals. */
+    private static double distance(ClassProfile own, ClassProfile organ, boolean isWhole) {
+        return isWhole ? own.distance(organ) : own.positionDistance(organ);
+    }
+}

@@ -1,0 +1,63 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.volume.Listing;
+
+/**
+ * The value that a predicted mask has for each class.
+ *
+ * @param values by class index, starting with the background
+ * @param notes where they are not those of the hospital's label files, as sentences
+ */
+public record LabelLegend(List<Integer> values, List<String> notes) {
+
+    /** Its key in the metadata of a network file. */
+    public static final String METADATA = "legend";
+
+    /** The legend of a network that belongs to no hospital. */
+    public static LabelLegend of(ClassTable run) {
+        return new LabelLegend(run.values(), List.of("These are the label values of the run, after any --label-map."));
+    }
+
+    /** Reverses the label mapping of these sites as far as possible. If they disagree, the run's values are kept. */
+    public static LabelLegend of(ClassTable run, DatasetSummary data) {
+        List<LabelLegend> legends = data.sites().stream()
+                .map(site -> of(run, site.files().labelMapping(), site.storedValues()))
+                .distinct()
+                .toList();
+        return legends.size() == 1 ? legends.get(0) : of(run);
+    }
+
+    static LabelLegend of(ClassTable run, LabelMapping mapping, Set<Integer> stored) {
+        List<Integer> values = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (int k = 0; k < run.classes(); k++) {
+            int value = run.values().get(k);
+            List<Integer> own = stored.stream()
+                    .filter(one -> mapping.becomes(one) == value && !mapping.ignores(one))
+                    .sorted()
+                    .toList();
+            if (own.isEmpty()) {
+                values.add(IntStream.iterate(value, free -> free + 1)
+                        .filter(free -> !stored.contains(free) && !values.contains(free))
+                        .findFirst()
+                        .orElseThrow());
+                notes.add("Your labels lack the class " + run.name(k) + ", so it has the free value " + values.get(k)
+                        + ".");
+            } else {
+                values.add(own.contains(value) ? value : own.get(0));
+            }
+            if (own.size() > 1) {
+                notes.add("The label map merges your values "
+                        + Listing.some(own.stream().map(String::valueOf).toList())
+                        + ", which cannot be reversed. The masks have " + values.get(k) + " for all of them.");
+            }
+        }
+        return new LabelLegend(values, notes);
+    }
+}
