@@ -3,11 +3,11 @@ package org.asyndgan.segmentation.evaluation;
 /** A value with its 95 % interval. The value is NaN if it was not measured, and the bounds if there is no interval. */
 public record Estimate(double value, double low, double high) {
 
-    boolean exists() {
+    public boolean exists() {
         return !Double.isNaN(value);
     }
 
-    boolean hasInterval() {
+    public boolean hasInterval() {
         return !Double.isNaN(low);
     }
 

@@ -18,7 +18,7 @@ import org.asyndgan.unet.dice.SegmentationScore;
  * <p>The resamples depend only on the number of patients, so differences and ratios on the same patients are paired.
  * A patient is resampled with all classes.
  */
-final class PatientBootstrap {
+public final class PatientBootstrap {
 
     /** Fewer patients with foreground give no interval. */
     static final int MIN_PATIENTS = 5;
@@ -66,7 +66,7 @@ final class PatientBootstrap {
         return classes.stream().mapToDouble(one -> one.mean(weights)).average().orElse(Double.NaN);
     }
 
-    PatientBootstrap minus(PatientBootstrap other) {
+    public PatientBootstrap minus(PatientBootstrap other) {
         return paired(other, (a, b) -> a - b, Range.DIFFERENCE);
     }
 
@@ -82,7 +82,7 @@ final class PatientBootstrap {
     }
 
     /** Returns the value with its widened percentile interval, if there are enough patients. */
-    Estimate estimate() {
+    public Estimate estimate() {
         if (resampled.length == 0) {
             return new Estimate(value, Double.NaN, Double.NaN);
         }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 
 /**
- * A table of plain text that is written as HTML, Markdown or CSV.
+ * A table of plain text that is written as Markdown or CSV.
  *
  * @param rows the rows, each with as many cells as the header
  */
@@ -26,7 +26,7 @@ public record TextTable(List<String> header, List<List<String>> rows) {
     }
 
     /** Removes the columns that contain only dashes. */
-    TextTable withoutEmptyColumns() {
+    public TextTable withoutEmptyColumns() {
         List<Integer> kept = IntStream.range(0, header.size())
                 .filter(column -> rows.stream().anyMatch(row -> !row.get(column).equals("-")))
                 .boxed()
@@ -34,18 +34,6 @@ public record TextTable(List<String> header, List<List<String>> rows) {
         List<List<String>> lines =
                 lines().map(line -> kept.stream().map(line::get).toList()).toList();
         return new TextTable(lines.get(0), lines.subList(1, lines.size()));
-    }
-
-    /** Renders the table as HTML, with all text escaped. */
-    public String html() {
-        String body = rows.stream().map(row -> html("td", row)).collect(Collectors.joining("\n"));
-        return "<div class=\"card\"><table><thead>" + html("th", header) + "</thead>\n" + body + "</table></div>";
-    }
-
-    private static String html(String tag, List<String> row) {
-        return row.stream()
-                .map(cell -> "<" + tag + ">" + Html.escaped(cell) + "</" + tag + ">")
-                .collect(Collectors.joining("", "<tr>", "</tr>"));
     }
 
     /** Renders the table as Markdown, with columns padded so that they align in a terminal. */

@@ -28,10 +28,6 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                     + " patients with foreground and 2 per class, and does not cover the variation between training runs."
                     + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
 
-    private static final String SITES_LEGEND =
-            "Each U-Net is scored on the site’s own test patients, and on those of the other sites if there are any."
-                    + " “Minus own images” is its gain over the U-Net that was trained on the site’s own images; a negative number is a loss.";
-
     private static final String BOTH_LEGEND =
             " “Both” takes two thirds of the same number of steps on the synthetic images, and the rest on the own ones; it keeps seeing synthetic ones if the site lacks a class.";
     private static final String FEDAVG_LEGEND =
@@ -65,7 +61,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     /** Returns the Dice of a training set on all test patients. */
-    static Estimate diceOf(TrainingSet set, List<UNetScore> scores) {
+    public static Estimate diceOf(TrainingSet set, List<UNetScore> scores) {
         return new TestPatients(scores, site -> true).dice(set).estimate();
     }
 
@@ -122,7 +118,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                 List.of("U-Net trained on", "Dice on all patients", "fraction of real-all", "minus synthetic"), rows);
     }
 
-    private TextTable siteTable() {
+    /** Requires at least one site. */
+    public TextTable siteTable() {
         List<List<String>> rows = new ArrayList<>();
         for (Site site : sites) {
             rows.add(site.row(Kind.OWN.label(), Choice::own, choice -> "-"));
@@ -141,11 +138,6 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                 rows);
     }
 
-    /** Renders the table of the sites with its legend. Requires at least one site. */
-    String sitesAsHtml() {
-        return Html.note(SITES_LEGEND) + siteTable().withoutEmptyColumns().html() + Html.note(legend());
-    }
-
     /** Returns the tables and their legend as Markdown. */
     public String markdown() {
         boolean hasFedAvg =
@@ -155,7 +147,7 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
                 + (hasFedAvg ? FEDAVG_LEGEND : "");
     }
 
-    private String legend() {
+    public String legend() {
         return LEGEND + (sites.stream().anyMatch(site -> site.ownPatients.both.exists()) ? BOTH_LEGEND : "");
     }
 

@@ -2,6 +2,25 @@ package org.asyndgan.cli;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.asyndgan.cli.centre.DatasetCommand;
+import org.asyndgan.cli.centre.DeadLettersCommand;
+import org.asyndgan.cli.centre.EraseCommand;
+import org.asyndgan.cli.centre.ExportCommand;
+import org.asyndgan.cli.centre.GeneratorCommand;
+import org.asyndgan.cli.centre.LiveCommand;
+import org.asyndgan.cli.centre.PlanCommand;
+import org.asyndgan.cli.centre.ProvisionCommand;
+import org.asyndgan.cli.centre.RegistryProxyCommand;
+import org.asyndgan.cli.centre.ReplayCommand;
+import org.asyndgan.cli.centre.SegmentCommand;
+import org.asyndgan.cli.hospital.AuditCommand;
+import org.asyndgan.cli.hospital.EvaluateCommand;
+import org.asyndgan.cli.hospital.RunsCommand;
+import org.asyndgan.cli.hospital.SiteCommand;
+import org.asyndgan.cli.local.DemoCommand;
+import org.asyndgan.cli.local.GenerateCommand;
+import org.asyndgan.cli.local.InspectCommand;
+import org.asyndgan.cli.local.TrainCommand;
 import picocli.CommandLine.Command;
 
 /** The commands for one kind of user, as the main help lists them. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.protocol.RunSettings;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;

@@ -1,7 +1,7 @@
 /**
- * The {@code asyndgan} command: one class for each subcommand, their shared options, and error reporting.
+ * The entry point of {@code asyndgan}, with its help and its error reporting.
  *
- * <p>{@code RunFlags} derives flags from the run file, and {@code WorkerFlags} from the workers' properties. {@code
- * demo} and {@code train} run the whole pipeline on this machine (packages {@code plan} and {@code run}).
+ * <p>The commands are grouped by who uses them: {@code local}, {@code hospital} and {@code centre}. They draw on
+ * {@code plan}, {@code run}, {@code dataset} and {@code report}.
  */
 package org.asyndgan.cli;

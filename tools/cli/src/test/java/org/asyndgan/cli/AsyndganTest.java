@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import org.asyndgan.cli.option.MainOptions;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

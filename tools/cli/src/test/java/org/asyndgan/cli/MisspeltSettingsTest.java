@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.cli.option.WorkerFlagsTest;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.worker.SiteProperties;
 import org.asyndgan.runtime.setting.LinkProperties;

@@ -9,7 +9,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** Made-up masks of five kinds of anatomy. In the volumes, class 1 is the body, and a voxel measures 3 x 2 x 2 mm. */
-final class Phantoms {
+public final class Phantoms {
 
     static final int TEETH = 16;
 

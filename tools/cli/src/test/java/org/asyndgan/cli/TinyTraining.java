@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
 /** Runs {@code asyndgan train} on two sites of small images, with minimal steps and feature maps. */
-record TinyTraining(Path folder) {
+public record TinyTraining(Path folder) {
 
     static final int SIDE = 32;
 
     /** Writes the images into {@code data}. */
-    static TinyTraining in(Path folder) throws IOException {
+    public static TinyTraining in(Path folder) throws IOException {
         TinyTraining run = new TinyTraining(folder);
         for (String site : new String[] {"mercy", "north"}) {
             for (int index = 0; index < 6; index++) {
@@ -76,7 +76,7 @@ record TinyTraining(Path folder) {
     }
 
     /** Runs a command that must succeed; a failure includes its output. */
-    static void succeed(String... arguments) {
+    public static void succeed(String... arguments) {
         StringWriter output = new StringWriter();
         assertThat(execute(output, arguments))
                 .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)
@@ -84,7 +84,7 @@ record TinyTraining(Path folder) {
     }
 
     /** Runs a command that must succeed, and returns the lines that it printed to standard output. */
-    static List<String> printedBy(String... arguments) {
+    public static List<String> printedBy(String... arguments) {
         PrintStream console = System.out;
         var printed = new ByteArrayOutputStream();
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
@@ -98,7 +98,7 @@ record TinyTraining(Path folder) {
     }
 
     /** Runs a command that must fail, and returns its output. */
-    static String refused(String... arguments) {
+    public static String refused(String... arguments) {
         StringWriter output = new StringWriter();
         assertThat(execute(output, arguments))
                 .as(() -> "exit code of " + List.of(arguments) + ", which printed\n" + output)

@@ -3,13 +3,12 @@ package org.asyndgan.cli.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.cli.dataset.DataCard;
+import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.plan.RunMemory;
+import org.asyndgan.cli.report.LineChart.Curve;
 import org.asyndgan.cli.report.RunReport.GanSummary;
 import org.asyndgan.cli.report.RunReport.SiteTraffic;
-import org.asyndgan.segmentation.evaluation.Html;
-import org.asyndgan.segmentation.evaluation.LineChart;
-import org.asyndgan.segmentation.evaluation.LineChart.Curve;
-import org.asyndgan.segmentation.evaluation.ResultPage;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /** Renders the report as a {@link ResultPage}, with the details of the run. */
@@ -70,7 +69,7 @@ final class ReportPage {
         settings.add(List.of("total time", (long) Math.ceil(report.wallSeconds() / 60.0) + " min"));
         report.provenance().forEach((name, value) -> settings.add(List.of(name, value.toString())));
         details.add(Html.details(
-                "Machine, versions and settings", new TextTable(List.of("name", "value"), settings).html()));
+                "Machine, versions and settings", Html.table(new TextTable(List.of("name", "value"), settings))));
         String copyCheck = report.training()
                 .map(gan -> Html.note("In the copy check, a site looks for its real images among the synthetic ones"
                         + " that it receives during training. " + gan.copyCheck()))
@@ -116,7 +115,7 @@ final class ReportPage {
         TextTable table = DataCard.shares(
                 known.stream().map(SiteTraffic::name).toList(),
                 known.stream().map(site -> site.share().orElseThrow()).toList());
-        return table.html() + Html.note(DataCard.SHARES);
+        return Html.table(table) + Html.note(DataCard.SHARES);
     }
 
     private static String traffic(RunReport report) {
@@ -129,6 +128,6 @@ final class ReportPage {
                         RunMemory.size(site.bytesIn()),
                         RunMemory.size(site.bytesOut())))
                 .toList();
-        return new TextTable(TRAFFIC, rows).html() + Html.terms(TRAFFIC_TERMS);
+        return Html.table(new TextTable(TRAFFIC, rows)) + Html.terms(TRAFFIC_TERMS);
     }
 }

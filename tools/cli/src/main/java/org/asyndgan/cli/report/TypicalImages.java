@@ -13,8 +13,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.segmentation.evaluation.Html;
-import org.asyndgan.segmentation.evaluation.Picture;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /** Shows real and synthetic images side by side. Both are chosen by the same rule, so they can be compared. */

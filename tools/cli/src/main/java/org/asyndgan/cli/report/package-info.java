@@ -1,2 +1,6 @@
-/** The results of a run: {@code report.json}, {@code report.html}, and the synthetic data set with its data card. */
+/**
+ * The reports of runs and evaluations, with all their HTML, charts and pictures. They show real images.
+ *
+ * <p>{@code RunReport} holds the results, and {@code ResultPage} lays them out.
+ */
 package org.asyndgan.cli.report;

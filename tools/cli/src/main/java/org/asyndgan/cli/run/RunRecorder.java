@@ -14,6 +14,8 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.progress.TrainingWatch;
+import org.asyndgan.cli.report.Html;
+import org.asyndgan.cli.report.Picture;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.RunReport.GanSummary;
 import org.asyndgan.cli.report.RunReport.SiteTraffic;
@@ -40,8 +42,6 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.evaluation.Html;
-import org.asyndgan.segmentation.evaluation.Picture;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.UNetScore;
 

@@ -15,11 +15,11 @@ import org.asyndgan.unet.dice.PatientScore;
 import org.asyndgan.unet.dice.SegmentationScore;
 
 /** Made-up reports of three sites. */
-final class Reports {
+public final class Reports {
 
-    static final UNetScore OURS = uNet(TrainingSet.ASYNDGAN, 0.842);
-    static final UNetScore POOLED = uNet(TrainingSet.REAL_ALL, 0.880);
-    static final UNetScore MERCY = uNet(new TrainingSet(Kind.OWN, List.of("mercy")), 0.811);
+    public static final UNetScore OURS = uNet(TrainingSet.ASYNDGAN, 0.842);
+    public static final UNetScore POOLED = uNet(TrainingSet.REAL_ALL, 0.880);
+    public static final UNetScore MERCY = uNet(new TrainingSet(Kind.OWN, List.of("mercy")), 0.811);
     static final UNetScore OTHER = uNet(new TrainingSet(Kind.OWN, List.of("st-mary")), 0.705);
 
     private Reports() {}
@@ -29,7 +29,7 @@ final class Reports {
         return UNetScore.of(trainedOn, 96, Map.of("mercy", five, "st-mary", five));
     }
 
-    static List<PatientScore> patients(double... dice) {
+    public static List<PatientScore> patients(double... dice) {
         return Arrays.stream(dice)
                 .mapToLong(one -> Math.round(1000 * one))
                 .mapToObj(hits -> new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000))

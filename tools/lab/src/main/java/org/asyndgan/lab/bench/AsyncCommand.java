@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.asyndgan.cli.RunFlags;
+import org.asyndgan.cli.option.RunFlags;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;

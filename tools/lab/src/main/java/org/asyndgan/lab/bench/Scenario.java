@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.cli.DemoCommand;
+import org.asyndgan.cli.local.DemoCommand;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;

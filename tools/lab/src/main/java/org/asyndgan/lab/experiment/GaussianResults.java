@@ -5,9 +5,9 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
-import org.asyndgan.segmentation.evaluation.Html;
-import org.asyndgan.segmentation.evaluation.LineChart;
-import org.asyndgan.segmentation.evaluation.LineChart.Curve;
+import org.asyndgan.cli.report.Html;
+import org.asyndgan.cli.report.LineChart;
+import org.asyndgan.cli.report.LineChart.Curve;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.knowm.xchart.Histogram;
 
@@ -47,7 +47,7 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
                         Html.heading("Densities of the first seed"),
                         Html.grid(samples.keySet().stream().map(this::chart).toList()),
                         Html.heading("Distances to the true mixture"),
-                        table().html()));
+                        Html.table(table())));
     }
 
     private String chart(String gan) {

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.cli.run.TrainerReport;
+import org.asyndgan.cli.report.TrainerReport;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.federation.Kit;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.cli.DemoCommand;
+import org.asyndgan.cli.local.DemoCommand;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;

@@ -1,0 +1,106 @@
+package org.asyndgan.cli.centre;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.asyndgan.cli.dataset.PublishedSamples;
+import org.asyndgan.cli.dataset.SyntheticFolder;
+import org.asyndgan.cli.option.MainOptions;
+import org.asyndgan.cli.option.WorkerFlags;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.kafka.link.RunCatalog;
+import org.asyndgan.kafka.link.TrainerRoundLink;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.RoundCoordinator;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.UNetScore;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan dataset}: writes a federation's synthetic data set to files. */
+@Command(
+        name = "dataset",
+        description = {
+            "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
+            "demo and train do this automatically, in runs/RUN/synthetic. For a federation, pass the segmentation"
+                    + " trainer's kit."
+        },
+        footer = "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic")
+@MainOptions({"--kit", "--run", "--out"})
+public final class DatasetCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (default: latest).")
+    private Optional<String> name = Optional.empty();
+
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.ofLink();
+
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "New folder for the data set.")
+    private Path out;
+
+    @Option(
+            names = "--scores",
+            paramLabel = "FILE",
+            description = "The trainer's score.json, for the data card; by default the one in state/RUN/segmenter.")
+    private Path scores;
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        Path target = out.toAbsolutePath().normalize();
+        SyntheticFolder folder = new SyntheticFolder(target);
+        LinkSettings link = flags.link();
+        RunSettings run;
+        try (RunCatalog runs = new RunCatalog(link)) {
+            run = runs.require(name).settings();
+        }
+        List<UNetScore> known = scores(run);
+        try (SampleFile samples =
+                PublishedSamples.read(link, run, Objects.requireNonNullElse(target.getParent(), target))) {
+            DatasetValidation validation = validation(link, run, samples);
+            print(validation.text());
+            if (folder.exists()) {
+                folder.requireWrittenFrom(samples, run);
+                print(target + " already contains the data set of run " + run.name()
+                        + "; nothing was changed. For a data card with today's verdict, choose a new --out.");
+            } else {
+
+                folder.write(samples, run, known);
+                folder.addResults(samples, run, known, validation, Optional.empty());
+
+                print(samples.expected() + " synthetic images with their masks are in " + target
+                        + "; to train nnU-Net on them:");
+                print(folder.nnUNet(folder.run()));
+            }
+        }
+    }
+
+    private static DatasetValidation validation(LinkSettings link, RunSettings run, SampleFile samples) {
+        try (var rounds = new TrainerRoundLink(link, run)) {
+            return RoundCoordinator.validationIn(
+                    rounds, samples.first().origin().revision());
+        }
+    }
+
+    private List<UNetScore> scores(RunSettings run) {
+        Path file = scores != null
+                ? scores
+                : Path.of("state", run.name(), SegmentationTrainer.NAME, SegmentationTrainer.SCORE_FILE);
+        return scores == null && !Files.exists(file) ? List.of() : List.of(UNetScore.read(file));
+    }
+
+    private void print(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+}

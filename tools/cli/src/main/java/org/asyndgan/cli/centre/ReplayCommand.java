@@ -1,0 +1,79 @@
+package org.asyndgan.cli.centre;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.asyndgan.cli.option.LocalRunOption;
+import org.asyndgan.cli.option.MainOptions;
+import org.asyndgan.cli.option.WorkerFlags;
+import org.asyndgan.cli.plan.ComputeThreads;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.run.LocalReplay;
+import org.asyndgan.generator.worker.GeneratorReplay;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan replay}: recomputes a run from its log. */
+@Command(
+        name = "replay",
+        description = {
+            "Replays a run's generator from its log and compares the weights with the recorded ones at every step."
+                    + " Nothing is written to Kafka.",
+            "RUN is a demo or train run on this machine; for other runs, pass the generator's kit. Exit code 0 means"
+                    + " that the weights of all steps match."
+        },
+        footer = {"  ./asyndgan replay demo", "  ./asyndgan replay --kit kits/generator --run nuclei --threads 1"})
+@MainOptions({"--runs", "--kit", "--run", "--state", "--from-snapshot"})
+public final class ReplayCommand implements Callable<Integer> {
+
+    private static final String FROM_SNAPSHOT = "--from-snapshot";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private final LocalRunOption local = new LocalRunOption();
+
+    @Option(
+            names = FROM_SNAPSHOT,
+            description = "Checks only the steps after the generator's oldest usable snapshot; requires its --state.")
+    private boolean fromSnapshot;
+
+    @Option(
+            names = "--initial-weights",
+            paramLabel = "FILE",
+            description = "The run's initial weights, if they are not in --state.")
+    private String initialWeights;
+
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of();
+
+    @Override
+    public Integer call() {
+        LogFile.anywhere();
+        if (!local.isGiven()) {
+            GeneratorReplay.run(
+                    flags.arguments(),
+                    initialWeights,
+                    fromSnapshot,
+                    spec.commandLine().getOut()::println);
+            return 0;
+        }
+        if (flags.isGiven(ComputeThreads.PROPERTY) || initialWeights != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Run " + local.name
+                            + " is a local run and uses its saved settings; remove all flags except --runs, --threads and "
+                            + FROM_SNAPSHOT + ".");
+        }
+        List<String> passed = new ArrayList<>(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+        // --set takes precedence over the run's saved --threads.
+        flags.arguments().flags().forEach((name, value) -> passed.add("--set=" + name + "=" + value));
+        return new LocalReplay(RunFolder.existing(local.runs, local.name)).execute(passed);
+    }
+}

@@ -1,0 +1,114 @@
+package org.asyndgan.cli.centre;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.cli.option.MainOptions;
+import org.asyndgan.cli.option.WorkerFlags;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.TrainerReport;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.segmentation.prediction.MaskLegend;
+import org.asyndgan.segmentation.prediction.PictureScale;
+import org.asyndgan.segmentation.prediction.Prediction;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.segmentation.worker.SegmenterProperties;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan segment}: runs the segmentation trainer against existing brokers. */
+@Command(
+        name = "segment",
+        description = {
+            "Trains a U-Net on a run's synthetic data set, and writes both to its state folder. The sites then validate and fine-tune it. With --test it"
+                    + " also scores the U-Net on real images, in report.html.",
+            "With --predict it segments new images with a trained network instead."
+        },
+        footer = {
+            "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
+            "  ./asyndgan segment --predict new-images --weights runs/demo --out masks"
+        })
+@MainOptions({"--kit", "--run", "--test", "--predict", "--weights", "--out"})
+public final class SegmentCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--predict",
+            paramLabel = "PATH",
+            description =
+                    "A picture, a volume, a DICOM series or a folder of them to segment; requires --weights and --out.")
+    private Path predict;
+
+    @Option(
+            names = "--weights",
+            paramLabel = "PATH",
+            description = "For --predict: the folder of a run, an evaluation or a site's model, or a safetensors file.")
+    private Path weights;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "For --predict: folder for the masks.")
+    private Path out;
+
+    @Option(names = "--overwrite", description = "For --predict: replaces existing masks.")
+    private boolean overwrite;
+
+    @Option(names = "--scale", paramLabel = "HOW", description = PictureScale.HELP)
+    private PictureScale scale = PictureScale.UNKNOWN;
+
+    /** Used by {@code train}, which runs the baselines and writes the report itself. */
+    @Option(names = "--score-only", hidden = true)
+    private boolean scoreOnly;
+
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of(SegmenterProperties.class);
+
+    @Override
+    public Integer call() {
+        if (predict != null) {
+            if (weights == null || out == null) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--predict requires --weights (a trained network) and --out (a folder for the masks).");
+            }
+            LogFile.anywhere();
+            return predict();
+        }
+        if (weights != null || out != null || overwrite || scale != PictureScale.UNKNOWN) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--weights, --out, --overwrite and --scale require --predict. Add --predict DIR, or remove them to train.");
+        }
+        return SegmentationTrainer.run(flags.start(), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
+    }
+
+    private int predict() {
+        Path network = RunFolder.findModel(weights);
+        try (Screen screen = Screen.open()) {
+            screen.stage("Segmenting " + predict + " with " + network + " on " + Engine.describe());
+            var outcome = new Prediction(predict, network, out, overwrite, scale)
+                    .run((done, all) -> screen.progress(
+                            "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
+            if (outcome.masks() > 0) {
+                screen.stage("The masks are in " + out + ", with the values "
+                        + outcome.legend().text() + " (" + MaskLegend.FILE_NAME + ")");
+                outcome.legend().legend().notes().forEach(screen::note);
+            }
+            outcome.warnings().forEach(warning -> screen.stage("Warning: " + warning));
+            if (!outcome.skipped().isEmpty()) {
+                screen.stage("Skipped, because they are not images: "
+                        + outcome.skipped().size() + " ("
+                        + Listing.some(outcome.skipped()) + ")");
+            }
+            outcome.requireComplete();
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,347 @@
+package org.asyndgan.cli.hospital;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.cli.dataset.DatasetCopies;
+import org.asyndgan.cli.dataset.SyntheticFolder;
+import org.asyndgan.cli.option.LabelOptions;
+import org.asyndgan.cli.option.WarningOption;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.HealthyPatients;
+import org.asyndgan.cli.report.Html;
+import org.asyndgan.cli.report.PredictionExamples;
+import org.asyndgan.cli.report.RunReport;
+import org.asyndgan.cli.report.TypicalImages;
+import org.asyndgan.cli.run.RunOutcome;
+import org.asyndgan.discriminator.worker.SitePurge;
+import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.HeldOut;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.segmentation.evaluation.ExperimentSettings;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.Utility;
+import org.asyndgan.segmentation.prediction.PictureScale;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
+import org.asyndgan.unet.UNetScore;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code asyndgan evaluate}: measures what a synthetic data set is worth to one hospital, and leaves it a model. */
+@Command(
+        name = "evaluate",
+        description = {
+            "Compares U-Nets trained on your own images, on a synthetic data set and on both, on your held-out patients.",
+            "Keeps them for segment --predict. Also looks for copies of your training images in the data set, and fails if it finds one.",
+            "Connects to nothing. Finished U-Nets are skipped when the command is repeated."
+        },
+        footer = "  ./asyndgan evaluate --synthetic synthetic --data /data/mercy --out evaluation")
+public final class EvaluateCommand implements Runnable {
+
+    private static final String UNKNOWN_SPLIT =
+            "No split of these cases is stored. If they were in the run, give --state: patients who trained the generator or the model would inflate their scores.";
+
+    @Option(
+            names = "--synthetic",
+            required = true,
+            paramLabel = "DIR",
+            description = "A data set that dataset, train or demo wrote.")
+    private Path synthetic;
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Your site folder.")
+    private Path data;
+
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "Output folder; it will contain real images.")
+    private Path out;
+
+    @Option(
+            names = "--weights",
+            paramLabel = "PATH",
+            description =
+                    "The run's final model, or its folder. It is scored too, and the U-Net “both” starts from it.")
+    private Optional<Path> weights = Optional.empty();
+
+    @Option(
+            names = "--state",
+            paramLabel = "DIR",
+            description =
+                    "The state folder of your site's worker, which stores the split. Default: that of a local run beside the data set, or ASYNDGAN_STATE, or state.")
+    private Optional<Path> state = Optional.empty();
+
+    @Option(names = "--segmentation-steps", paramLabel = "N", description = "Steps per U-Net (default: the run's).")
+    private Long steps;
+
+    @Option(names = "--scale", paramLabel = "HOW", description = PictureScale.HELP)
+    private PictureScale scale = PictureScale.UNKNOWN;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final WarningOption warnings = new WarningOption();
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        Instant start = Instant.now();
+        SyntheticFolder dataset = new SyntheticFolder(synthetic);
+        try (Screen screen = Screen.open()) {
+            screen.stage("Reading the images in " + synthetic + " and " + data);
+            List<TrainingSample> samples = dataset.samples();
+            dataset.requireIntactCases();
+            ExperimentSettings settings = settings(dataset, screen);
+            Optional<FloatTensor> model = weights.map(given -> read(RunFolder.findModel(given), dataset.run()));
+            ResultFolder cache = openCache(settings, dataset, model);
+            Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
+            try {
+                var real =
+                        SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
+                var copies = DatasetCopies.find(
+                        dataset.run(),
+                        samples,
+                        dataset.imageFiles(),
+                        trainingSites(dataset.run(), settings, images),
+                        cache.path().resolve("copies"),
+                        screen);
+                var comparison = new Comparison(settings, cache, real);
+                model.ifPresent(comparison::startFrom);
+                List<UNetScore> scores = new ArrayList<>();
+                if (settings.hasTestCases()) {
+                    scores.addAll(train(comparison, settings, samples, screen));
+                    model.ifPresent(values -> scores.add(comparison.score(TrainingSet.FINAL, values)));
+                    RunReport report = RunReport.of(
+                                    settings.run(),
+                                    Map.of("data", data.toString(), "synthetic", dataset.identity()),
+                                    start,
+                                    scores)
+                            .withAlarms(alarms(settings.run().segmentation().steps()))
+                            .withAlarms(copies.alarms());
+                    String pictures = TypicalImages.html(real.training(), samples, settings.run())
+                            + Html.note(copies.description());
+                    show(report, predictions(comparison, settings, scores), pictures, notes(settings), screen);
+                }
+                FolderTree.discard(cache.path().resolve(ModelFiles.NETWORK));
+                copies.requireNone();
+                screen.note(copies.description());
+                recommend(comparison, settings, samples, recommended(scores), cache, screen);
+                if (model.isPresent() && settings.hasTestCases()) {
+                    screen.result(aboutFinalModel(comparison.networkFile(TrainingSet.FINAL), scores));
+                }
+            } finally {
+                FolderTree.discard(images);
+            }
+        }
+    }
+
+    /** Fails with ADG-623 if the folder has results for other data or settings. */
+    private ResultFolder openCache(ExperimentSettings settings, SyntheticFolder dataset, Optional<FloatTensor> model) {
+        Map<String, String> described = settings.describe();
+        described.putAll(Map.of("synthetic", dataset.identity(), "label-map", labels.rules.toString()));
+        model.ifPresent(values -> described.put("weights", Integer.toHexString(Arrays.hashCode(values.toArray()))));
+        ResultFolder cache = new ResultFolder(out.resolve("results"));
+        if (Files.notExists(cache.path())) {
+            cache.writeText(SitePurge.MARKER, "");
+        }
+        cache.createPrivate();
+        cache.requireSettings(described);
+        return cache;
+    }
+
+    private static String predictions(Comparison comparison, ExperimentSettings settings, List<UNetScore> scores) {
+        Kind kind = recommended(scores);
+        UNetScore shown = scores.stream()
+                .filter(score -> score.trainedOn().kind() == kind)
+                .findFirst()
+                .orElseThrow();
+        return PredictionExamples.html(
+                comparison.networkFile(shown.trainedOn()),
+                shown,
+                settings.run(),
+                settings.data().sites());
+    }
+
+    private static FloatTensor read(Path model, RunSettings run) {
+        try {
+            NetworkFile file = NetworkFile.read(model);
+            if (!file.run()
+                    .map(other -> other.dataset().equals(run.dataset())
+                            && other.classTable().equals(run.classTable()))
+                    .orElse(false)) {
+                throw new IllegalArgumentException("they are for other images or classes");
+            }
+            return SegmentationTraining.weightsIn(file, run);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CodedException(
+                    ErrorCode.WEIGHTS_INVALID,
+                    "The weights " + model + " cannot be used (" + FileErrors.reason(e)
+                            + "). Pass the final model of the run that made the data set.",
+                    e);
+        }
+    }
+
+    private KnownSplit knownSplit() {
+        return KnownSplit.find(state, synthetic);
+    }
+
+    private String notes(ExperimentSettings settings) {
+        return (weights.isPresent()
+                        ? "Here “both” starts from the final model, in place of the steps on the synthetic images. "
+                        : "")
+                + (knownSplit().covers(settings.data())
+                        ? "The patients have the split that is stored in "
+                                + knownSplit().state() + "."
+                        : UNKNOWN_SPLIT);
+    }
+
+    private void show(RunReport report, String predictions, String pictures, String notes, Screen screen) {
+        RunFolder folder = new RunFolder(out);
+        report.writeTo(folder, predictions, pictures + Html.note(notes), "");
+        screen.stage("The report is " + folder.report());
+        report.utility().markdown().lines().forEach(screen::note);
+        screen.note(report.verdict());
+        var healthy = new HealthyPatients(report.scores());
+        healthy.summary()
+                .ifPresent(text ->
+                        (text + "\n" + healthy.table().markdown()).lines().forEach(screen::note));
+        screen.note(notes);
+    }
+
+    /** Only a clear loss changes the choice, because a choice of the best on the test patients would inflate its score. */
+    static Kind recommended(List<UNetScore> scores) {
+        boolean loses = !scores.isEmpty()
+                && Utility.of(scores).sites().stream()
+                        .anyMatch(site -> site.ownPatients().prefersOwn());
+        return loses ? Kind.OWN : Kind.BOTH;
+    }
+
+    private void recommend(
+            Comparison comparison,
+            ExperimentSettings settings,
+            List<TrainingSample> samples,
+            Kind kind,
+            ResultFolder results,
+            Screen screen) {
+        screen.stage("Saving the recommended U-Net");
+        long total = settings.run().segmentation().steps();
+        Path network = comparison.network(
+                new TrainingSet(kind, settings.sites()), samples, step -> screen.progress("steps", step, total, ""));
+        results.write(ModelFiles.NETWORK, file -> Files.write(file, Files.readAllBytes(network)));
+        screen.result(List.of(
+                kind == Kind.OWN
+                        ? "We recommend the U-Net “own images”, because “both” is worse on your test patients."
+                        : "We recommend the U-Net “both”, which "
+                                + (weights.isPresent()
+                                        ? "started from the final model"
+                                        : "learnt from the synthetic images")
+                                + " and then learnt from your images.",
+                howScored(settings, network.getParent()),
+                "To segment new scans with it:",
+                "  " + RunsCommand.PROGRAM + " segment --predict DIR --weights " + RunOutcome.shown(out)
+                        + " --out masks"));
+    }
+
+    private static List<String> aboutFinalModel(Path model, List<UNetScore> scores) {
+        boolean isBest = scores.stream()
+                .max(Comparator.comparingDouble(UNetScore::dice))
+                .filter(best -> best.trainedOn().equals(TrainingSet.FINAL))
+                .isPresent();
+        return List.of((isBest
+                        ? "The final model itself has the HIGHEST Dice on your test patients."
+                        : "The final model itself may suit scans that are unlike yours better.")
+                + " For it, give --weights " + RunOutcome.shown(model) + ".");
+    }
+
+    private static String howScored(ExperimentSettings settings, Path uNets) {
+        if (!settings.hasTestCases()) {
+            return "It has not been scored, because you have no test cases.";
+        }
+        return settings.sites().size() > 1
+                ? "It has learnt from all your sites together, and has not been scored. The scored U-Nets are in "
+                        + uNets + "."
+                : "To learn from your test patients too, without a score,"
+                        + " give all cases the split train in manifest.csv. The other U-Nets are in " + uNets + ".";
+    }
+
+    /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */
+    private static List<SiteDataset> trainingSites(RunSettings run, ExperimentSettings settings, Path cache) {
+        return settings.siteFolders().stream()
+                // A test patient may have trained the generator, if cases were added since.
+                .map(site -> site.withCases(site.cases().stream()
+                        .map(files -> files.with(Split.TRAIN))
+                        .toList()))
+                .map(site -> new CaseCache(cache.resolve(site.name() + ".copies"))
+                        .load(site, run.classTable(), run.dataset()))
+                .toList();
+    }
+
+    static List<String> alarms(long uNetSteps) {
+        long defaultSteps = RunSettings.DEFAULT.segmentation().steps();
+        if (uNetSteps >= defaultSteps) {
+            return List.of();
+        }
+        return List.of("The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
+                + " steps, so the scores may be far from their final values. Repeat with --segmentation-steps "
+                + defaultSteps + " and another --out.");
+    }
+
+    private ExperimentSettings settings(SyntheticFolder dataset, Screen screen) {
+        if (Files.exists(out.resolve("report.html")) && !Files.exists(out.resolve("results"))) {
+            throw new CodedException(
+                    ErrorCode.OTHER_RESULTS,
+                    "Folder " + out + " contains the report of another command. Choose another --out.");
+        }
+        RunSettings run = steps == null ? dataset.run() : dataset.run().with("segmentation.steps", steps);
+        DatasetFolder own = DatasetFolder.open(data, HeldOut.keeping(knownSplit()::of))
+                .with(labels.mapping())
+                .numberedAs(run.classTable());
+        own.sites().forEach(Comparison::requireDisjointPatients);
+        own.sites().forEach(knownSplit()::requireUnseenTestCases);
+        return new HospitalData(own, scale, warnings.accepted()).fitTo(run, screen);
+    }
+
+    private static List<UNetScore> train(
+            Comparison comparison, ExperimentSettings settings, List<TrainingSample> samples, Screen screen) {
+        long total = settings.run().segmentation().steps();
+        List<UNetScore> scores = new ArrayList<>();
+        for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH)) {
+            for (TrainingSet set : TrainingSet.of(kind, settings.sites())) {
+                screen.stage(
+                        "Training the U-Net “" + kind.label() + "”" + (kind.isPerSite() ? " of " + set.owner() : ""));
+                scores.add(comparison.score(
+                        set,
+                        set.usesSynthetic() ? samples : List.of(),
+                        step -> screen.progress("steps", step, total, "")));
+            }
+        }
+        return scores;
+    }
+}

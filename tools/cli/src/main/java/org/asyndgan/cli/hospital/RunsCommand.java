@@ -1,0 +1,252 @@
+package org.asyndgan.cli.hospital;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.cli.option.WorkerFlags;
+import org.asyndgan.discriminator.approval.AuditEntry;
+import org.asyndgan.discriminator.approval.AuditEvent;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.RunReview;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.worker.SitePurge;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan runs}: manages a site's approvals. Uses only the audit log, so it needs no kit or broker. */
+@Command(
+        name = "runs",
+        synopsisSubcommandLabel = "[COMMAND]",
+        description = {
+            "Lists the runs that a site has seen, approves or declines a run, and pauses, resumes or purges the site.",
+            "Operates on the site's state folder. A running worker applies each decision immediately."
+        },
+        footer = {"  ./asyndgan runs", "  ./asyndgan runs show pilot", "  ./asyndgan runs approve pilot --by 'A. Meier'"
+        })
+public final class RunsCommand implements Runnable {
+
+    private static final int CODE_LENGTH = 6;
+    private static final String BY = " --by 'YOUR NAME'";
+    private static final Optional<String> SUDO_USER = Optional.ofNullable(System.getenv("SUDO_USER"));
+
+    /** How a hospital's staff have called the program. */
+    static final String PROGRAM =
+            SUDO_USER.isPresent() ? "sudo asyndgan" : System.getProperty("org.asyndgan.launcher", "asyndgan");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--state",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "The state folder of the site's worker. Default: ASYNDGAN_STATE, or else state.")
+    private Path state;
+
+    @Option(
+            names = "--name",
+            paramLabel = "SITE",
+            scope = ScopeType.INHERIT,
+            description = "Site name, if several sites share the folder.")
+    private String site;
+
+    @Option(
+            names = "--by",
+            paramLabel = "PERSON",
+            scope = ScopeType.INHERIT,
+            description = "The person making the decision, recorded in the audit log with the system user name.")
+    private String person;
+
+    @Override
+    public void run() {
+        SiteDecisions decisions = decisions();
+        List<RunReview> reviews = decisions.reviews();
+        decisions
+                .pause()
+                .ifPresent(pause -> print("The site was paused by " + pause.by() + " at " + pause.at()
+                        + (pause.text().isEmpty() ? "" : ": " + pause.text())
+                        + ". `asyndgan runs resume` ends the pause."));
+        if (decisions.log().history().hasCopyAlarm()) {
+            print("A copy alarm is unresolved, and resuming clears it. Investigate it first (" + ErrorCode.COPY_ALARM
+                    + ").");
+        }
+        reviews.forEach(review -> print(String.format("%-24s %s", review.run(), review.state())));
+        print(
+                reviews.isEmpty()
+                        ? "The site has not seen any runs yet."
+                        : "`asyndgan runs show RUN` prints the details of a run.");
+        if (decisions.log().history().hasTooManyNewRuns(Instant.now())) {
+            print("The site reviews only one new run per hour until you approve or decline one of these.");
+        }
+        print("The audit log is " + decisions.log().file());
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "show",
+            footer = "  ./asyndgan runs show pilot",
+            description =
+                    "Prints the run file, the data that would leave the site, and changes since the last approved run.")
+    void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
+        SiteDecisions decisions = decisions();
+        RunReview review = decisions.review(run);
+        describe(review, decisions);
+        String where = (state == null ? "" : " --state " + state) + (site == null ? "" : " --name " + site);
+        String command = PROGRAM + " runs ";
+        if (review.isApprovable()) {
+            print("To approve: " + command + "approve " + run + " --sha256 " + review.sha256() + where + BY);
+        }
+        if (review.isDeclinable()) {
+            print("To decline: " + command + "decline " + run + where + BY);
+        }
+    }
+
+    private void describe(RunReview review, SiteDecisions decisions) {
+        String run = review.run();
+        print("Run file, with SHA-256 " + review.runFileSha256() + ":\n" + review.runFile());
+        print(review.summary() + "\n");
+        Optional<String> mask = decisions.examples().firstAsText(run);
+        if (mask.isPresent()) {
+            print("The most detailed mask that would leave the site:\n" + mask.get());
+            print("More examples, at full resolution: " + decisions.examples().file(run) + "\n");
+        } else if (review.isApprovable()) {
+            print("The example masks cannot be read. `asyndgan site --dry-run` writes all masks.\n");
+        }
+        if (review.comparedWith().isEmpty()) {
+            print("The site has not approved any other run.");
+        } else {
+            print("Differences from the last approved run, " + review.comparedWith() + ":"
+                    + (review.differences().isEmpty() ? " none" : ""));
+            review.differences().forEach(difference -> print("  " + difference));
+        }
+        print("\nState: " + review.state());
+        print("Last decision: " + (review.decision().isEmpty() ? "none" : review.decision()));
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "approve",
+            footer = {"  ./asyndgan runs approve pilot", "  ./asyndgan runs approve pilot --sha256 HASH"},
+            description =
+                    "Lets the site join a run, until it ends or the run file or the site's settings or data change.")
+    void approve(
+            @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
+            @Option(
+                            names = "--sha256",
+                            paramLabel = "HASH",
+                            description =
+                                    "The hash that `runs show` prints. Without it, the run is shown and you are asked.")
+                    String sha256)
+            throws IOException {
+        String confirmed = sha256 != null ? sha256 : confirm(run);
+        // Reads the log again, because the run may have changed while the person was reading.
+        SiteDecisions decisions = decisions();
+        decisions.approve(run, confirmed, by());
+        print("Run " + run + " is approved." + (decisions.pause().isPresent() ? " The site is paused." : ""));
+    }
+
+    /** Shows a run and returns the hash of what was shown. The answer is part of that hash, so it cannot be given unseen. */
+    private String confirm(String run) throws IOException {
+        SiteDecisions decisions = decisions();
+        RunReview review = decisions.review(run);
+        describe(review, decisions);
+        if (!review.isApprovable()) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_APPROVABLE,
+                    "Run " + run + " is not awaiting approval. Its state and the last decision are shown above.");
+        }
+        String code = review.sha256().substring(0, CODE_LENGTH);
+        print("\nTo approve what is shown above, type " + code + " and press Enter. Any other answer cancels.");
+        spec.commandLine().getOut().flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        if (answer == null || !answer.strip().equalsIgnoreCase(code)) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_SEEN,
+                    "Run " + run + " was not approved, because the answer was not " + code
+                            + ". Repeat the command, or pass --sha256 in a script.");
+        }
+        return review.sha256();
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "decline",
+            footer = "  ./asyndgan runs decline pilot --note 'no consent'",
+            description = "Declines a run, or withdraws its approval. The run continues without the site.")
+    void decline(
+            @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
+            @Option(
+                            names = "--note",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Reason; it is not sent to the centre.")
+                    String note) {
+        SiteDecisions decisions = decisions();
+        decisions.decline(run, by(), note);
+        print("Run " + run + " is declined at this site.");
+        decisions.log().history().undeliveredDecline(run).ifPresent(this::print);
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "pause",
+            footer = "  ./asyndgan runs pause",
+            description = "Pauses the site in all runs until it is resumed, even across restarts.")
+    void pause(
+            @Option(
+                            names = "--note",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Reason; it is not sent to the centre.")
+                    String note) {
+        decisions().log().appendRestriction(AuditEntry.of(AuditEvent.PAUSED, by(), note));
+        print("The site is paused.");
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "resume",
+            footer = "  ./asyndgan runs resume",
+            description = "Resumes the site after any kind of pause.")
+    void resume() {
+        decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
+        print("The site has resumed its approved runs.");
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "purge",
+            footer = "  ./asyndgan runs purge --by 'A. Meier'",
+            description = {
+                "Deletes the site's cached images, example masks and trained networks of all runs from its state folder.",
+                "Keeps the audit log. The site's worker must be stopped."
+            })
+    void purge() {
+        SitePurge.run(decisions().log(), by(), this::print);
+    }
+
+    private SiteDecisions decisions() {
+        Path folder = state != null ? state : WorkerFlags.defaultState();
+        return new SiteDecisions(AuditLog.existing(folder, Optional.ofNullable(site)));
+    }
+
+    private String by() {
+        return (person == null ? "" : person + ", ") + "user " + System.getProperty("user.name")
+                + SUDO_USER.map(name -> " for " + name).orElse("") + " (command)";
+    }
+
+    private void print(String text) {
+        spec.commandLine().getOut().println(text);
+    }
+}

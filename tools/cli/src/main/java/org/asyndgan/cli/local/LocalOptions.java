@@ -1,0 +1,210 @@
+package org.asyndgan.cli.local;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.LockFile;
+import org.asyndgan.cli.centre.GeneratorCommand;
+import org.asyndgan.cli.centre.LiveCommand;
+import org.asyndgan.cli.centre.SegmentCommand;
+import org.asyndgan.cli.hospital.SiteCommand;
+import org.asyndgan.cli.option.LabelOptions;
+import org.asyndgan.cli.option.RunFlags;
+import org.asyndgan.cli.option.WarningOption;
+import org.asyndgan.cli.option.WorkerFlags;
+import org.asyndgan.cli.plan.ComputeThreads;
+import org.asyndgan.cli.plan.DataSettings;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.LocalSettings;
+import org.asyndgan.cli.plan.MaskRehearsal;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunDisk;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.RunMemory;
+import org.asyndgan.cli.plan.RunPlanner;
+import org.asyndgan.cli.plan.Scoring;
+import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.run.LivePage;
+import org.asyndgan.cli.run.LocalRun;
+import org.asyndgan.imaging.dataset.Structures;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.Threads;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.setting.Settings;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options and start-up logic shared by {@code demo} and {@code train}. */
+final class LocalOptions {
+
+    private static final Map<String, Class<?>> WORKERS = Map.of(
+            "generator",
+            GeneratorCommand.class,
+            "site",
+            SiteCommand.class,
+            "segment",
+            SegmentCommand.class,
+            "live",
+            LiveCommand.class);
+
+    @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the run folder (${DEFAULT-VALUE}).")
+    Path runs = Path.of("runs");
+
+    @Option(names = "--resume", description = "Resumes an interrupted run with its original settings.")
+    boolean resume;
+
+    @Option(names = "--no-baselines", description = "Leaves the U-Nets on real images out of the report.")
+    boolean noBaselines;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Compute threads per network; affects rounding (a quarter to half of the cores).")
+    private int threads;
+
+    @Option(
+            names = "--set",
+            paramLabel = "SETTING=VALUE",
+            description = "Sets a worker property by its full name, such as asyndgan.site.send-real-scores=true.")
+    Map<String, String> properties = new LinkedHashMap<>();
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final WarningOption warnings = new WarningOption();
+
+    @Mixin
+    private final LivePage page = new LivePage();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    private final boolean isDemo;
+
+    /** The demo defaults to the quick preset, and does not explain what was derived from its data. */
+    LocalOptions(boolean isDemo) {
+        this.isDemo = isDemo;
+    }
+
+    /**
+     * Starts or resumes a run and returns the exit code.
+     *
+     * @param preset empty if the user chose none; a resumed run then keeps its own
+     * @param overrides the user's run settings by path, including the name
+     * @param scoring applies unless the user asked for no baselines
+     */
+    int execute(Optional<Preset> preset, Map<String, Object> overrides, Path data, Scoring scoring) {
+        LogFile.anywhere();
+        if (threads < 0) {
+            throw new IllegalArgumentException("--threads " + threads + " must be at least 1, or 0 for the default");
+        }
+        var planner = new RunPlanner(preset.orElse(isDemo ? Preset.QUICK : Preset.DEFAULT), overrides);
+        RunSettings requested = planner.requested();
+        LocalSettings local = local(data, noBaselines ? Scoring.SYNTHETIC_ONLY : scoring);
+        LockFile lock = RunFolder.lock(runs, requested.name());
+        try (lock;
+                Screen screen = Screen.open()) {
+            RunFolder folder =
+                    resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
+            if (resume) {
+                // The run may have been started with a setting that no longer exists.
+                Settings.requireKnown(folder.local().properties());
+                folder.requireUnchanged(folder.run().with(preset.isPresent() ? planner.fixed() : overrides), local);
+            }
+            if (Files.exists(folder.report())) {
+                screen.note("Run " + requested.name() + " is already finished. Report: " + folder.report());
+                return 0;
+            }
+            screen.stage("Reading the images in " + (resume ? folder.data() : data));
+            LocalData images = resume ? LocalData.of(folder) : prepare(planner, local, folder, screen);
+            LogFile.at(folder.log("command"));
+            Engine.useThreads(ComputeThreads.settle(
+                    folder, threads, Threads.available(), images.sites().size(), screen::note));
+            return new LocalRun(folder, images, screen, page, line -> WorkerFlags.parse(WORKERS.get(line.get(0)), line))
+                    .execute(isDemo);
+        }
+    }
+
+    /** Validates the run before it starts and saves its settings. A rejected run leaves no folder behind. */
+    private LocalData prepare(RunPlanner planner, LocalSettings local, RunFolder folder, Screen screen) {
+        try {
+            LocalData data =
+                    LocalData.of(local, folder, planner.requested().image().plane());
+            screen.note(data.describe());
+            // The summary is of the user's folder. The run's copy declares all classes.
+            Structures.requirePublishableNames(data.summary().sites().stream()
+                    .map(DatasetSummary.Site::files)
+                    .toList());
+            if (isDemo) {
+                data.inspection().requireAccepted(warnings.accepted());
+            } else {
+                screen.show(data.inspection(), warnings.accepted());
+            }
+            DataProfile profile = data.summary().profile();
+            RunSettings run = planner.plan(profile);
+            data.warnings(run, local).forEach(screen::note);
+            if (profile.lacksChannels()
+                    || planner.overrides().keySet().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
+                // Loading fails if a label value or a channel does not fit the run.
+                data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
+            }
+            int denoisers = local.withholdsDenoisers() ? 0 : RunPlanner.denoisers(run, profile);
+            RunPlanner.requireDenoiser(run, denoisers);
+            List<Warning> ofDraft = RunPlanner.draftWarnings(run, profile);
+            Warning.requireAccepted(ofDraft, warnings.accepted());
+            ofDraft.forEach(warning -> screen.note(warning.toString()));
+            RunMemory memory = RunMemory.of(run, data.sites().size(), denoisers);
+            if (!isDemo) {
+                screen.note(RunPlanner.describeStages(run, denoisers));
+                screen.note(DataSettings.describe(run, profile));
+                screen.note("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
+                        + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));
+                screen.note(memory.describe());
+            }
+            memory.require();
+            LocalStack.requireOpenFiles(data.sites().size());
+            RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs)
+                    .require();
+            // The demo's data is known to give good masks, and its generator checks them in any case.
+            if (!isDemo && !run.generator().realMasks()) {
+                screen.stage("Trying new masks");
+                screen.note(MaskRehearsal.beforeTraining(
+                        data.sites(),
+                        run,
+                        local,
+                        command.commandLine().getParseResult().originalArgs()));
+            }
+            folder.keep(run, local);
+            return data;
+        } catch (RuntimeException e) {
+            folder.discard();
+            throw e;
+        }
+    }
+
+    private LocalSettings local(Path data, Scoring scoring) {
+        Settings.requireKnown(properties);
+        if (properties.containsKey(ComputeThreads.PROPERTY)) {
+            throw new IllegalArgumentException(
+                    "--set " + ComputeThreads.PROPERTY + " would apply only to the workers; use --threads");
+        }
+        for (String name : properties.keySet()) {
+            if (!noBaselines && name.startsWith("asyndgan.segmenter.")) {
+                throw new IllegalArgumentException("--set " + name + " would apply only to the U-Net trained on"
+                        + " synthetic images, which makes the comparison unfair; add --no-baselines");
+            }
+        }
+        return new LocalSettings(data.toString(), labels.rules, scoring, properties);
+    }
+}

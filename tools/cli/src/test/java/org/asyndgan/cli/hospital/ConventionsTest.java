@@ -1,0 +1,338 @@
+package org.asyndgan.cli.hospital;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.cli.TinyTraining.printedBy;
+import static org.asyndgan.cli.TinyTraining.refused;
+import static org.asyndgan.cli.TinyTraining.succeed;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.cli.TestVolume;
+import org.asyndgan.cli.dataset.SyntheticFolder;
+import org.asyndgan.cli.plan.Preset;
+import org.asyndgan.cli.plan.RunPlanner;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.SegmentationTraining;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A hospital brings its own label values, orientation, scale and exports. Each printed remedy is followed. */
+class ConventionsTest {
+
+    private static final Abdomen NEW = Abdomen.of(900);
+
+    @TempDir
+    private static Path centre;
+
+    private static RunSettings run;
+
+    @TempDir
+    private Path folder;
+
+    /** The images of another site stand in for a generator's. */
+    @BeforeAll
+    static void makeADataSetAndAModel() throws IOException {
+        Path site =
+                Abdomen.named(Abdomen.site(centre.resolve("north"), 12, i -> Abdomen.of(100 + i)), "liver", "spleen");
+        run = new RunPlanner(
+                        Preset.DEFAULT,
+                        Map.of(
+                                "segmentation.steps",
+                                60,
+                                "segmentation.width",
+                                8,
+                                "segmentation.depth",
+                                2,
+                                "image.body",
+                                false))
+                .plan(DatasetSummary.of(DatasetFolder.open(site)).profile());
+        List<TrainingSample> samples =
+                SegmentationData.windows(run, SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset()));
+        new SyntheticFolder(Files.createDirectory(centre.resolve("synthetic"))).writeSamples(samples, run);
+        try (var uNet = new SegmentationTraining(run, List.of())) {
+            uNet.learnFrom(samples);
+            while (!uNet.isFinished()) {
+                uNet.step();
+            }
+            uNet.file(Map.of()).writeTo(centre.resolve(ModelFiles.FINAL));
+        }
+    }
+
+    @Test
+    void aHospitalWithTheRunsConventionsGetsNoWarningAndSeesItsPredictions() throws IOException {
+        hospital(15, Abdomen::of);
+
+        assertThat(printed(evaluate())).doesNotContain("differs", "Healthy");
+
+        assertThat(report())
+                .containsSubsequence(
+                        "Is the model better", "the final model", "Best: Dice 0.9", "Median: Dice", "Worst: Dice");
+        assertPredicts(NEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, false", "8, true", "2, false"})
+    void exchangedValuesAreRefusedAndComeBackInTheHospitalsOwn(int cases, boolean areNamed) throws IOException {
+        hospital(cases, i -> Abdomen.of(i).numbered(2, 1));
+        if (areNamed) {
+            Abdomen.named(site(), "spleen", "liver");
+        }
+
+        succeed(evaluate(labelMapIn(refused(evaluate()))));
+
+        assertThat(assertPredicts(NEW.numbered(2, 1))).contains("0 background, 1 spleen, 2 liver");
+        assertThat(folder.resolve("masks/legend.json")).content().contains("\"1\" : \"spleen\"");
+        assertThat(refused(predict(centre, NEW.image().write(folder.resolve("other.nii")))))
+                .contains("other label values");
+    }
+
+    @Test
+    void aSubsetOfTheClassesIsRenumberedAndThenDeclared() throws IOException {
+        hospital(8, i -> Abdomen.of(i).numbered(0, 1));
+
+        String renumber = labelMapIn(refused(evaluate()));
+        succeed(evaluate(renumber, labelMapIn(refused(evaluate(renumber)))));
+
+        assertThat(assertPredicts(NEW.numbered(2, 1))).contains("lack the class liver");
+    }
+
+    @Test
+    void aMergeOfValuesIsSaidToBeIrreversible() throws IOException {
+        hospital(8, i -> Abdomen.of(i).numbered(5 + i % 2, 9));
+
+        succeed(evaluate("--label-map=5-6=1,9=2"));
+
+        assertThat(assertPredicts(NEW.numbered(5, 9))).contains("merges your values 5, 6");
+    }
+
+    @Test
+    void aTurnedOrWronglyScaledHospitalIsToldWhatToUndo() throws IOException {
+        hospital(8, i -> Abdomen.of(i).turned());
+        assertThat(refused(evaluate())).contains("rotated by 180 degrees").doesNotContain("--label-map");
+
+        hospital(8, i -> Abdomen.of(i).turned().numbered(2, 1));
+        assertThat(refused(evaluate())).contains("rotated by 180 degrees", "--label-map mercy:1=2,mercy:2=1");
+
+        hospital(8, i -> Abdomen.of(i).halved());
+        assertThat(refused(evaluate()))
+                .containsPattern("about (1.9|2.0|2.1) times as small")
+                .doesNotContain("--label-map");
+    }
+
+    @Test
+    void healthyPatientsAreCountedApart() throws IOException {
+        hospital(9, i -> i < 7 ? Abdomen.of(i) : Abdomen.of(i).numbered(0, 0));
+        Files.writeString(
+                site().resolve("manifest.csv"),
+                IntStream.range(0, 9)
+                        .mapToObj(i -> "\nc" + i + (i < 6 ? ",train" : ",test"))
+                        .collect(Collectors.joining("", "file,split", "")));
+
+        assertThat(printed(evaluate("--accept=incomplete-cases"))).contains("with a finding: 1. Healthy ones: 2.");
+
+        assertThat(report()).containsPattern("synthetic start</td><td>0.9\\d+</td><td>2 of 2<");
+    }
+
+    @Test
+    void twoFaultySitesDoNotHideEachOther() throws IOException {
+        Abdomen.site(folder.resolve("right"), 8, Abdomen::of);
+        Abdomen.site(folder.resolve("exchanged"), 8, i -> Abdomen.of(10 + i).numbered(2, 1));
+        Abdomen.site(folder.resolve("turned"), 8, i -> Abdomen.of(20 + i).turned());
+
+        assertThat(seriousWarnings(folder))
+                .contains("exchanged:1=2,exchanged:2=1", "Site turned differs", "180 degrees")
+                .doesNotContain("Site right differs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exchanged label values", "flipped or rotated", "wrong pixel spacing in their headers"})
+    void namesTheCasesThatContradictTheSitesOthers(String fault) throws IOException {
+        UnaryOperator<Abdomen> change = fault.contains("label")
+                ? one -> one.numbered(2, 1)
+                : fault.contains("flipped") ? Abdomen::turned : Abdomen::halved;
+        hospital(12, i -> i % 4 == 0 ? change.apply(Abdomen.of(i)) : Abdomen.of(i));
+        assertThat(seriousWarnings(site())).contains(fault + ": c0, c4, c8.");
+
+        hospital(12, Abdomen::of);
+        assertThat(seriousWarnings(site())).isEmpty();
+    }
+
+    @Test
+    void predictionWarnsOfATurnedOrWronglyScaledScan() throws IOException {
+        Abdomen.site(folder, 3, List.of(NEW, NEW.turned(), NEW.halved())::get);
+
+        assertThat(printedBy(predict(centre, folder.resolve("images"))))
+                .filteredOn(line -> line.contains("size or place"))
+                .anyMatch(line -> line.contains("c1.nii"))
+                .anyMatch(line -> line.contains("c2.nii"))
+                .noneMatch(line -> line.contains("c0.nii"));
+    }
+
+    @Test
+    void aFailedCaseDoesNotKeepItsEarlierMask() throws IOException {
+        Path scan = NEW.image().write(folder.resolve("scans/a.nii"));
+        succeed(predict(centre, scan));
+        Files.writeString(scan, "damaged");
+
+        refused(with(predict(centre, scan), "--overwrite"));
+
+        assertThat(folder.resolve("masks/a.nii.gz")).doesNotExist();
+    }
+
+    @Test
+    void eachScanOfAnExportGetsAMaskAndItsDoseNone() throws IOException {
+        Path export = folder.resolve("study");
+        NEW.image().writeDicom(export, "1", "CT");
+        NEW.labels().writeDicom(export, "3", "RTDOSE");
+        succeed(predict(centre, export));
+        Abdomen.of(901).image().writeDicom(export, "2", "CT");
+        succeed(predict(centre, export));
+
+        assertThat(folder.resolve("masks").toFile().list())
+                .containsOnly("legend.json", "study.nii.gz", "study-10.nii.gz", "study-20.nii.gz");
+        assertThat(mask("study-10")).isEqualTo(mask("study")).isNotEqualTo(mask("study-20"));
+        assertThat(mask("study-20").dice(Abdomen.of(901).labels())).isGreaterThan(0.85);
+    }
+
+    @Test
+    void readsWhatTheAdvisedConvertersWrite() throws IOException {
+        NEW.image().writeDicom(site().resolve("images/seg/STUDY/CT"), "1", "CT");
+        NEW.labels().writeDicom(site().resolve("images/seg/STUDY/DOSE"), "2", "RTDOSE");
+        NEW.numbered(2, 1).labels().write(site().resolve("labels/seg/1.nrrd"));
+        Files.writeString(
+                site().resolve("labels/seg/meta.json"),
+                """
+            {"segmentAttributes": [[{"labelID": 1, "SegmentLabel": "spleen"}, {"labelID": 2, "SegmentLabel": "liver"}]]}""");
+        NEW.image().write(site().resolve("images/contours.nii"));
+        Files.writeString(site().resolve("images/contours.json"), "{}");
+        Files.writeString(site().resolve("images/contours.nii:Zone.Identifier"), "[ZoneTransfer]");
+        NEW.image().write(site().resolve("labels/contours/image.nii"));
+        NEW.numbered(255, 0).labels().write(site().resolve("labels/contours/mask_Liver.nii"));
+        NEW.numbered(0, 255).labels().write(site().resolve("labels/contours/mask_Spleen.nii"));
+        NEW.image().write(site().resolve("images/plain.nrrd"));
+        NEW.labels().write(site().resolve("labels/plain.nrrd"));
+
+        SiteFolder site = SiteFolder.open(site());
+
+        assertThat(site.skipped().warnings("mercy")).isEmpty();
+        assertThat(site.cases()).hasSize(3).allSatisfy(files -> assertThat(run.classTable()
+                        .valuesOf(LoadedCase.read(site, files, LabelReader.of(site), Plane.AXIAL)
+                                .classes(run.classTable())))
+                .containsExactly(NEW.labels().voxels().toArray(Integer[]::new)));
+    }
+
+    @Test
+    void aChangeOfTheSecondChannelChangesTheKeyOfCachedResults() throws IOException {
+        NEW.labels().write(site().resolve("labels/a.nii"));
+        NEW.image().write(site().resolve("images/a_0000.nii"));
+        Set<Integer> hashes = new HashSet<>();
+
+        for (int seed : List.of(1, 2, 1)) {
+            Abdomen.of(seed).image().write(site().resolve("images/a_0001.nii"));
+            hashes.add(
+                    DatasetSummary.of(DatasetFolder.open(site())).sites().get(0).contentHash());
+        }
+
+        assertThat(hashes).hasSize(2);
+    }
+
+    /** Checks each class of the hospital's model on a new patient, and returns what the prediction has printed. */
+    private String assertPredicts(Abdomen expected) throws IOException {
+        String output = printed(predict(folder.resolve("out"), expected.image().write(folder.resolve("new.nii"))));
+        List<Integer> found = mask("new").voxels();
+        List<Integer> truth = expected.labels().voxels();
+        for (int value : Set.copyOf(truth)) {
+            long both = IntStream.range(0, truth.size())
+                    .filter(p -> truth.get(p) == value && found.get(p) == value)
+                    .count();
+            assertThat(2.0 * both / (Collections.frequency(truth, value) + Collections.frequency(found, value)))
+                    .as("Dice of " + value)
+                    .isGreaterThan(0.8);
+        }
+        return output;
+    }
+
+    private TestVolume mask(String name) throws IOException {
+        return TestVolume.readLabels(folder.resolve("masks/" + name + ".nii.gz"));
+    }
+
+    private String report() throws IOException {
+        return Files.readString(folder.resolve("out/report.html")).replaceAll("base64,[^\"]*", "");
+    }
+
+    private static String seriousWarnings(Path data) {
+        DatasetFolder sites = DatasetFolder.open(data);
+        return Inspection.of(sites, DatasetSummary.of(sites)).seriousWarnings().stream()
+                .map(Warning::text)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String labelMapIn(String refusal) {
+        Matcher rules = Pattern.compile("--label-map (\\S*\\w)").matcher(refusal);
+        assertThat(rules.find()).as(refusal).isTrue();
+        return "--label-map=" + rules.group(1);
+    }
+
+    private Path site() {
+        return folder.resolve("mercy");
+    }
+
+    private void hospital(int count, IntFunction<Abdomen> cases) throws IOException {
+        Abdomen.site(site(), count, cases);
+    }
+
+    private String[] evaluate(String... flags) {
+        return with(
+                new String[] {
+                    "evaluate",
+                    "--synthetic=" + centre.resolve("synthetic"),
+                    "--weights=" + centre,
+                    "--data=" + site(),
+                    "--out=" + folder.resolve("out"),
+                    "--segmentation-steps=3"
+                },
+                flags);
+    }
+
+    private String[] predict(Path weights, Path scans) {
+        return new String[] {"segment", "--weights=" + weights, "--predict=" + scans, "--out=" + folder.resolve("masks")
+        };
+    }
+
+    private static String[] with(String[] command, String... flags) {
+        return Stream.concat(Stream.of(command), Stream.of(flags)).toArray(String[]::new);
+    }
+
+    private static String printed(String... command) {
+        return String.join("\n", printedBy(command));
+    }
+}
