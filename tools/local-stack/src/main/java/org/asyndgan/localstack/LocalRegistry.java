@@ -142,6 +142,8 @@ public final class LocalRegistry implements AutoCloseable {
                 "-Dquarkus.datasource.jdbc.initial-size=1",
                 "-Dquarkus.datasource.jdbc.min-size=1",
                 "-Dquarkus.datasource.jdbc.max-size=4",
+                // A busy machine can take longer than the default of 5 seconds to open the database.
+                "-Dquarkus.datasource.jdbc.acquisition-timeout=120",
                 // Compare schemas in canonical form, as Confluent's registry does.
                 "-Dregistry.ccompat.use-canonical-hash=true",
                 "-cp",
