@@ -69,7 +69,8 @@ public record SegmentationData(
         return run.with("image.body", false).dataset();
     }
 
-    private static SegmentationData collect(
+    /** Like {@link #load}, with a loader that returns the given cases without body masks. */
+    public static SegmentationData collect(
             RunSettings run,
             List<SiteFolder> sites,
             Collection<String> toTrainOn,

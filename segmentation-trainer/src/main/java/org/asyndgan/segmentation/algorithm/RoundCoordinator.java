@@ -41,6 +41,7 @@ public final class RoundCoordinator {
 
     private RoundNetwork synthetic;
     private RoundNetwork current;
+    private long checksum;
     private Map<SiteId, Integer> members = Map.of();
     private long beganAt;
     private boolean isDone;
@@ -78,6 +79,7 @@ public final class RoundCoordinator {
             warnings.accept(
                     "The run's rounds were for an earlier revision of the data set, and the sites do not repeat them.");
             current = synthetic;
+            checksum = current.checksum();
             isDone = true;
         }
     }
@@ -85,6 +87,7 @@ public final class RoundCoordinator {
     private void begin(RoundNetwork network) {
         log.publish(network);
         current = network;
+        checksum = current.checksum();
         beganAt = nanoTime.getAsLong();
     }
 
@@ -190,7 +193,7 @@ public final class RoundCoordinator {
         Map<String, Integer> sent = new TreeMap<>();
         members.keySet().forEach(site -> sent.put(site.slug(), repliesOf(site).sentUpdates));
         // After an erasure, the sites have scored and kept another final model than this one.
-        long checksum = current.checksum();
+
         List<String> absent = members.keySet().stream()
                 .filter(site -> repliesOf(site).keptModel != checksum)
                 .map(SiteId::slug)

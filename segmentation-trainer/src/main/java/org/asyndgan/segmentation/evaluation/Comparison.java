@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.evaluation;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -28,6 +30,7 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TestSet;
@@ -85,13 +88,23 @@ public final class Comparison {
     }
 
     /**
-     * Reads the real samples for {@link TrainingSet#baselines}.
+     * Takes the real samples for {@link TrainingSet#baselines} from a loader, which returns them without body masks.
      *
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
-    public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
+    public static Comparison ofBaselines(
+            RunSettings run,
+            DatasetFolder data,
+            DatasetSummary summary,
+            Function<SiteFolder, SiteDataset> loader,
+            Path results) {
         var settings = new ExperimentSettings(run, data, summary, /* isRegrouped= */ false);
-        return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
+        settings.requireTestCases();
+        requireMemory(settings, TrainingSet.baselines(settings.sites()));
+        return new Comparison(
+                settings,
+                new ResultFolder(results),
+                SegmentationData.collect(run, data.sites(), settings.sites(), loader));
     }
 
     /**
@@ -113,6 +126,17 @@ public final class Comparison {
                 return evaluate(set, uNet);
             }
         });
+    }
+
+    /** Scores the U-Net that a site has trained, unless the file is missing, or lacks some patients and would be an unfair baseline. */
+    public Optional<UNetScore> scoreOwn(TrainingSet set, Path file) {
+        try {
+            return Optional.of(NetworkFile.read(file))
+                    .filter(network -> "0".equals(network.metadata().get(ModelFiles.WITHHELD_PATIENTS)))
+                    .map(network -> score(set, SegmentationTraining.weightsIn(network, run)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Makes the U-Nets “both” start from these weights [P], instead of a pre-training on the synthetic images. */

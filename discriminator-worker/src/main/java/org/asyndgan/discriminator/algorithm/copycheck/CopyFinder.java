@@ -116,8 +116,9 @@ public final class CopyFinder {
                 .findFirst();
     }
 
-    private static TrainingSample onGrid(TrainingSample sample) {
-        return sample.transformed(GRID::of, GRID::of);
+    /** Reduces a sample to all that {@link #findCopy} looks at, which need be done only once for several sites. */
+    public static TrainingSample onGrid(TrainingSample sample) {
+        return sample.labels().width() == GreyGrid.SIDE ? sample : sample.transformed(GRID::of, GRID::of);
     }
 
     /** Evenly spaced images, or patches that are sampled as in a run. */

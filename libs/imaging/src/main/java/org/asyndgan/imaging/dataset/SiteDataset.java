@@ -144,6 +144,11 @@ public final class SiteDataset {
         return settings.body() ? relabelled(mask -> BodyMask.withheld(BodyMask.removed(mask))) : this;
     }
 
+    /** Returns the same images with masks that have no body class at all. */
+    public SiteDataset withOnlyLabels() {
+        return settings.body() ? relabelled(BodyMask::removed) : this;
+    }
+
     /** Adds an empty body class to images that were loaded without that class. Cheaper than {@link #withoutBody}. */
     public SiteDataset withEmptyBody() {
         return relabelled(BodyMask::withheld);

@@ -1,5 +1,6 @@
 package org.asyndgan.cli.dataset;
 
+import com.google.common.cache.CacheBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
@@ -71,6 +73,12 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
                 List.copyOf(ScanFiles.group(files, name -> true, channels).values());
         Set<String> gaps = new TreeSet<>();
         Set<String> unsearched = new TreeSet<>();
+        Map<Integer, TrainingSample> kept = CacheBuilder.newBuilder()
+                .softValues()
+                .<Integer, TrainingSample>build()
+                .asMap();
+        List<TrainingSample> reduced = new LazyList<>(
+                synthetic.size(), i -> kept.computeIfAbsent(i, first -> CopyFinder.onGrid(synthetic.get(i))));
         for (SiteDataset site : sites) {
             // These masks are sent nowhere, so they need no real secret.
             SharedMasks masks = new SharedMasks(new SiteId("own"), site, new byte[16], run, new Seed(run.seed()));
@@ -81,7 +89,7 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
             if (site.isCropped()) {
                 gaps.add("The run crops the real images, and only a part of each was compared.");
             }
-            search.samples(synthetic, inSamples);
+            search.samples(reduced, inSamples);
             unsearched.addAll(search.cases(cases, inFiles));
         }
         if (!unsearched.isEmpty()) {

@@ -157,7 +157,7 @@ final class LocalOptions {
             if (profile.lacksChannels()
                     || planner.overrides().keySet().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
                 // Loading fails if a label value or a channel does not fit the run.
-                data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
+                data.folder().sites().forEach(site -> data.load(site, run));
             }
             int denoisers = local.withholdsDenoisers() ? 0 : RunPlanner.denoisers(run, profile);
             RunPlanner.requireDenoiser(run, denoisers);
@@ -180,10 +180,7 @@ final class LocalOptions {
             if (!isDemo && !run.generator().realMasks()) {
                 screen.stage("Trying new masks");
                 screen.note(MaskRehearsal.beforeTraining(
-                        data.sites(),
-                        run,
-                        local,
-                        command.commandLine().getParseResult().originalArgs()));
+                        data, run, local, command.commandLine().getParseResult().originalArgs()));
             }
             folder.keep(run, local);
             return data;

@@ -1,5 +1,6 @@
 package org.asyndgan.cli.plan;
 
+import com.google.common.cache.CacheBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,13 +8,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -27,9 +31,26 @@ import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.segmentation.evaluation.Comparison;
 
 /** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
-public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
+public final class LocalData {
+
+    private final DatasetFolder folder;
+    private final DatasetSummary summary;
+    private final Inspection inspection;
+
+    /** The trial of new masks, the baselines, the copy check and the report share these, as long as the heap has room. */
+    private final ConcurrentMap<Preparation, SiteDataset> prepared = CacheBuilder.newBuilder()
+            .softValues()
+            .<Preparation, SiteDataset>build()
+            .asMap();
+
+    private LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
+        this.folder = folder;
+        this.summary = summary;
+        this.inspection = inspection;
+    }
 
     /**
      * Opens the run's data set, creating it from the user's data on the first start.
@@ -78,6 +99,18 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         return data;
     }
 
+    public DatasetFolder folder() {
+        return folder;
+    }
+
+    public DatasetSummary summary() {
+        return summary;
+    }
+
+    public Inspection inspection() {
+        return inspection;
+    }
+
     public String describe() {
         String each = sites().stream()
                 .map(site -> site.name() + " " + site.cases(Split.TRAIN).size())
@@ -118,7 +151,19 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
 
     /** Reads a site's cases into memory, as its worker does. */
     public SiteDataset load(SiteFolder site, RunSettings run) {
-        return SiteDataset.load(site, run.classTable(), run.dataset());
+        return prepared.computeIfAbsent(
+                new Preparation(site, run.classTable(), run.dataset()),
+                key -> SiteDataset.load(key.site(), key.classes(), key.settings()));
+    }
+
+    /** Like {@link #load}, but without the body class, as U-Nets need it. */
+    public SiteDataset loadLabelled(SiteFolder site, RunSettings run) {
+        return load(site, run).withOnlyLabels();
+    }
+
+    /** Prepares the U-Nets on real images, whose results are kept in this folder. */
+    public Comparison baselines(RunSettings run, Path results) {
+        return Comparison.ofBaselines(run, folder, summary, site -> loadLabelled(site, run), results);
     }
 
     /** Reads a site's cases, without their body masks if the run withholds those. */
@@ -147,4 +192,6 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         }
         return DatasetPlan.of(run, shared);
     }
+
+    private record Preparation(SiteFolder site, ClassTable classes, DatasetSettings settings) {}
 }

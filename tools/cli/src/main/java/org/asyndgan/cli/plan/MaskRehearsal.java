@@ -43,11 +43,10 @@ public final class MaskRehearsal {
      *
      * @param arguments those of the user's command, from the subcommand on
      */
-    public static String beforeTraining(
-            List<SiteFolder> sites, RunSettings run, LocalSettings local, List<String> arguments) {
+    public static String beforeTraining(LocalData data, RunSettings run, LocalSettings local, List<String> arguments) {
         var rehearsal = new MaskRehearsal(run);
-        for (SiteFolder site : rehearsal.inDataset(sites)) {
-            SiteDataset dataset = rehearsal.load(site, site.cases(Split.TRAIN));
+        for (SiteFolder site : rehearsal.inDataset(data.sites())) {
+            SiteDataset dataset = data.load(site, run);
             rehearsal.share(local.withholdsBody() ? dataset.withoutBody() : dataset, local.withholdsSliceOrder());
         }
         return rehearsal.describe("run " + withRealMasks(arguments));

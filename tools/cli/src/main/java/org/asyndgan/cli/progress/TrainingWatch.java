@@ -70,7 +70,7 @@ public final class TrainingWatch {
         }
     }
 
-    /** Returns a message for events that need attention: a copy alarm, an absent or slow site, or a stalled run. */
+    /** Returns a message for events that need attention: a copy alarm, an absent site, or a stalled run. */
     public static Optional<String> noteOf(RunEvent event) {
         if (event.data() instanceof SiteStatus status && status.isCopyAlarm()) {
             return Optional.of(
@@ -82,8 +82,7 @@ public final class TrainingWatch {
                 && !change.participation().is(ParticipationState.TRAINING)) {
             return Optional.of("Site " + change.site() + ", " + change.participation());
         }
-        if (event.data() instanceof Alerts alerts
-                && (alerts.kind() == Alerts.Kind.STALL || alerts.kind() == Alerts.Kind.BOTTLENECK_CHANGED)) {
+        if (event.data() instanceof Alerts alerts && alerts.kind() == Alerts.Kind.STALL) {
             return alerts.messages().stream().findFirst();
         }
         return Optional.empty();

@@ -1,23 +1,19 @@
 package org.asyndgan.cli.run;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
@@ -44,8 +40,7 @@ final class Baselines implements AutoCloseable {
 
     /** Starts training, one U-Net at a time. */
     void start(LocalData data, RunFolder folder) {
-        comparison = Comparison.ofBaselines(
-                run, data.folder(), data.summary(), folder.path().resolve("baselines"));
+        comparison = data.baselines(run, folder.path().resolve("baselines"));
         for (TrainingSet set : folder.local().scoring().baselines(data.siteNames())) {
             if (set.kind() == Kind.OWN && run.hasRounds()) {
                 trainedAtSites.add(set);
@@ -61,21 +56,7 @@ final class Baselines implements AutoCloseable {
             Path file =
                     ModelFiles.ofSite(folder.state(), run.name(), set.owner()).resolve(ModelFiles.OWN);
             scores.add(CompletableFuture.supplyAsync(
-                    () -> completeWeights(file)
-                            .map(weights -> comparison.score(set, weights))
-                            .orElseGet(() -> score(set, List.of())),
-                    threads));
-        }
-    }
-
-    /** Returns a site's own U-Net, unless it is missing, or would be an unfair baseline because it lacks some patients. */
-    private Optional<FloatTensor> completeWeights(Path file) {
-        try {
-            return Optional.of(NetworkFile.read(file))
-                    .filter(network -> "0".equals(network.metadata().get(ModelFiles.WITHHELD_PATIENTS)))
-                    .map(network -> SegmentationTraining.weightsIn(network, run));
-        } catch (IOException e) {
-            return Optional.empty();
+                    () -> comparison.scoreOwn(set, file).orElseGet(() -> score(set, List.of())), threads));
         }
     }
 

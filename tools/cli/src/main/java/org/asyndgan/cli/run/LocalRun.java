@@ -223,8 +223,10 @@ public final class LocalRun {
     }
 
     private DatasetCopies findCopies(SampleFile samples) {
-        List<SiteDataset> real = new LazyList<>(
-                data.sites().size(), site -> data.load(data.sites().get(site), run));
+        List<SiteDataset> real = new LazyList<>(data.sites().size(), site -> {
+            requireNotStopped();
+            return data.load(data.sites().get(site), run);
+        });
         List<TrainingSample> all = samples.samples();
         List<TrainingSample> synthetic = new LazyList<>(all.size(), index -> {
             requireNotStopped();

@@ -126,8 +126,7 @@ final class RunRecorder {
             List<String> copyAlarms) {
         Map<String, List<TrainingSample>> real = new TreeMap<>();
         data.sites()
-                .forEach(site -> real.put(
-                        site.name(), SegmentationData.windows(run, data.load(site, run.with("image.body", false)))));
+                .forEach(site -> real.put(site.name(), SegmentationData.windows(run, data.loadLabelled(site, run))));
         List<TrainingSample> synthetic = samples.samples();
         Map<String, Number> generator = new TreeMap<>();
         watch.latest(Started.class).ifPresent(started -> generator.put("parameters", started.parameters()));

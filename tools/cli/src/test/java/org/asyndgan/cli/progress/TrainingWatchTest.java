@@ -99,9 +99,9 @@ class TrainingWatchTest {
     }
 
     @Test
-    void notesAChangeOfTheLimitingSiteButNotEachMeasurement() {
+    void givesNoAdviceOnASlowSiteBecauseAllShareOneMachine() {
         assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.BOTTLENECK_CHANGED, "mercy"))))
-                .contains("mercy");
+                .isEmpty();
         assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.PACE, "mercy"))))
                 .isEmpty();
     }

@@ -12,7 +12,6 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
@@ -78,8 +77,7 @@ public final class CompareCommand implements Runnable {
 
     private static List<UNetScore> scores(
             RunSettings run, List<TrainingSet> sets, RunFolder folder, LocalData data, Screen screen) {
-        var comparison = Comparison.ofBaselines(
-                run, data.folder(), data.summary(), folder.path().resolve("baselines"));
+        var comparison = data.baselines(run, folder.path().resolve("baselines"));
         SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
         LongConsumer progress =
                 step -> screen.progress("steps", step, run.segmentation().steps(), "");

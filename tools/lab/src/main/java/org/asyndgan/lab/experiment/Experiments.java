@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             CompareCommand.class,
             StagesCommand.class,
             RoundsCommand.class,
+            ResultsCommand.class,
             GaussiansCommand.class,
             GuardsCommand.class,
             ConventionsCommand.class,

@@ -22,7 +22,6 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.RoundResult;
-import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
@@ -68,22 +67,14 @@ public final class RoundsCommand implements Runnable {
         List<TrainingSample> samples = isNoise ? noise(generated) : generated;
         try (Screen screen = Screen.open()) {
             screen.stage("The rounds at the sites");
-            boolean isKnown = !isNoise && Files.exists(folder.path().resolve(ModelFiles.FINAL));
-            Path trainer = (isKnown ? folder : RepeatedRounds.run(folder, isNoise ? "rounds-noise" : "rounds", samples))
+            Path trainer = (isNoise ? RepeatedRounds.run(folder, "rounds-noise", samples) : withRounds(folder))
                     .stateOf(WorkerCommands.SEGMENTER);
             RoundResult result = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE));
             result.warnings().forEach(screen::note);
             result.results().forEach(screen::note);
 
             LocalData data = LocalData.of(folder);
-            RunSettings longer = run.with(
-                    "segmentation.steps",
-                    RoundSchedule.totalSteps(run, data.sites().size()));
-            List<UNetScore> scores = new ArrayList<>(SegmentationTrainer.scoresIn(trainer));
-            scores.add(score(
-                    TrainingSet.FEDAVG, List.of(), run, data, folder.path().resolve("baselines"), screen));
-            scores.add(score(
-                    TrainingSet.REAL_ALL, List.of(), longer, data, folder.path().resolve("baselines-long"), screen));
+            List<UNetScore> scores = withAlternatives(trainer, folder, data, screen);
             screen.result(Utility.of(scores).tables().get(0).markdown().lines().toList());
             screen.result(
                     GainTable.of(scores, data.siteNames()).markdown().lines().toList());
@@ -101,6 +92,26 @@ public final class RoundsCommand implements Runnable {
         }
     }
 
+    /** Returns the run if it has a final model, and otherwise one that repeats its rounds. */
+    static RunFolder withRounds(RunFolder folder) {
+        return Files.exists(folder.path().resolve(ModelFiles.FINAL))
+                ? folder
+                : RepeatedRounds.run(
+                        folder, "rounds", SyntheticFolder.of(folder.path()).samples());
+    }
+
+    /** The scores in a trainer's state folder, and those of FedAvg and of all real images with as many steps as its final model. */
+    static List<UNetScore> withAlternatives(Path trainer, RunFolder folder, LocalData data, Screen screen) {
+        RunSettings run = folder.run();
+        RunSettings longer = run.with(
+                "segmentation.steps", RoundSchedule.totalSteps(run, data.sites().size()));
+        List<UNetScore> scores = new ArrayList<>(SegmentationTrainer.scoresIn(trainer));
+        scores.add(score(TrainingSet.FEDAVG, List.of(), run, data, folder.path().resolve("baselines"), screen));
+        scores.add(score(
+                TrainingSet.REAL_ALL, List.of(), longer, data, folder.path().resolve("baselines-long"), screen));
+        return scores;
+    }
+
     private static UNetScore score(
             TrainingSet set,
             List<TrainingSample> synthetic,
@@ -109,7 +120,7 @@ public final class RoundsCommand implements Runnable {
             Path cache,
             Screen screen) {
         screen.stage("U-Net on " + set.name());
-        return Comparison.ofBaselines(run, data.folder(), data.summary(), cache)
+        return data.baselines(run, cache)
                 .score(
                         set,
                         synthetic,

@@ -148,7 +148,12 @@ class ExperimentTest {
 
     @Test
     void baselinesTrainedAtOnceAfterAnInterruptionAreThoseOfAnExperiment() {
-        Comparison comparison = Comparison.ofBaselines(run, data(), DatasetSummary.of(data()), folder.resolve("b"));
+        Comparison comparison = Comparison.ofBaselines(
+                run,
+                data(),
+                DatasetSummary.of(data()),
+                site -> SiteDataset.load(site, run.classTable(), run.dataset()),
+                folder.resolve("b"));
         List<TrainingSet> baselines = TrainingSet.baselines(List.of("east", "west"));
         LongConsumer stop = step -> {
             throw new CancellationException();
@@ -200,7 +205,12 @@ class ExperimentTest {
     void aSiteSelectsItsWeightsWithoutTheValidationImagesOfOthers() throws IOException {
         String manifest = "file,site,split\n00.png,east,train\n01.png,east,test\n02.png,west,train\n";
         Files.writeString(folder.resolve("data/manifest.csv"), manifest + "03.png,west,validation\n");
-        Comparison comparison = Comparison.ofBaselines(run, data(), DatasetSummary.of(data()), folder.resolve("a"));
+        Comparison comparison = Comparison.ofBaselines(
+                run,
+                data(),
+                DatasetSummary.of(data()),
+                site -> SiteDataset.load(site, run.classTable(), run.dataset()),
+                folder.resolve("a"));
 
         assertThat(TrainingSet.all(List.of("east", "west")))
                 .filteredOn(set -> comparison.validation(set).isEmpty())
