@@ -37,6 +37,7 @@ import org.asyndgan.discriminator.worker.DiscriminatorWorker.TrainingProgress;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.Participation;
@@ -122,6 +123,7 @@ final class DryRun {
     }
 
     private String write(Path folder, SiteImages images, TrainingProgress progress) {
+        Warning.requireAccepted(images.differences(), properties.accepted());
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
         SharedMasks masks = images.shared(properties, secret);
         DenoiserPlan plan = images.denoiserPlan(properties, masks, secret);

@@ -7,12 +7,16 @@ import java.util.Map;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.ParticipationState;
 
 /** The result of checking a run against the site's policy and data. */
 sealed interface Review {
 
     /** The term of an {@link Offer} that identifies the images and labels. */
     String DATA_FINGERPRINT = "data.fingerprint";
+
+    /** All that the centre learns of a run before its approval, if the site can load its data. */
+    Participation UNDECIDED = new Participation(ParticipationState.AWAITING_APPROVAL, "");
 
     Participation DATA_CHANGED = new Participation(
             PAUSED,

@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import static org.asyndgan.protocol.ParticipationState.AWAITING_APPROVAL;
 import static org.asyndgan.protocol.ParticipationState.DECLINED;
 import static org.asyndgan.protocol.ParticipationState.LEFT;
 import static org.asyndgan.protocol.ParticipationState.PAUSED;
@@ -35,7 +34,8 @@ record RunFacts(
         if (isDeclined) {
             return new Decision(DECLINED_BY_PERSON);
         }
-        if (obstacle.isPresent()) {
+        boolean looksUndecided = obstacle.equals(Optional.of(Review.UNDECIDED));
+        if (obstacle.isPresent() && !looksUndecided) {
             return new Decision(obstacle.get());
         }
         if (isShutDown) {
@@ -47,8 +47,8 @@ record RunFacts(
             return new Decision(
                     isByWorker ? new Participation(PAUSED, pause.get().text()) : PAUSED_BY_PERSON);
         }
-        if (consent == Consent.MISSING) {
-            return new Decision(new Participation(AWAITING_APPROVAL, ""));
+        if (consent == Consent.MISSING || looksUndecided) {
+            return new Decision(Review.UNDECIDED);
         }
         List<Effect> effects = new ArrayList<>();
         if (consent == Consent.AUTOMATIC) {

@@ -14,7 +14,9 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.FileList;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
@@ -88,7 +90,8 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             requireNoEarlierPrivacy(run);
             policy.check(run);
             run.requireNetworksFit();
-            return reviewFiles(run);
+            Review review = reviewFiles(run);
+            return review instanceof Review.Offer ? otherConventions(run).orElse(review) : review;
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error = e instanceof CodedException coded
                     ? coded
@@ -101,6 +104,17 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
                         default -> cannotLoad(run, error.code());
                     };
             return new Review.Refusal(participation, error.getMessage());
+        }
+    }
+
+    /** Comes after all other checks, and looks to the centre like a run on which nobody has decided yet. */
+    private Optional<Review> otherConventions(RunSettings run) {
+        try {
+            Warning.requireAccepted(lastReviewed.orElseThrow().images().differences(), properties.accepted());
+            return Optional.empty();
+        } catch (DatasetException e) {
+            view.refusedRun(run.name(), e.getMessage());
+            return Optional.of(new Review.Refusal(Review.UNDECIDED, e.getMessage()));
         }
     }
 

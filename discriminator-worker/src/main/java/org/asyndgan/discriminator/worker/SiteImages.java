@@ -11,6 +11,7 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -37,10 +38,18 @@ import org.slf4j.LoggerFactory;
  * A site's images, loaded with the settings of one run.
  *
  * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
+ * @param differences from the run's conventions. The centre must not learn of them, or it could probe the site's
+ *     measurements with invented profiles
  * @param smallest the training case with the lowest resolution
  */
 record SiteImages(
-        RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest, SiteFolder cases, LabelLegend legend) {
+        RunSettings run,
+        SiteDataset dataset,
+        long heapBytes,
+        CaseSize smallest,
+        SiteFolder cases,
+        LabelLegend legend,
+        List<Warning> differences) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
@@ -112,7 +121,7 @@ record SiteImages(
         requireSameMeaning(run, dataset);
         List<Warning> differences = run.conventions().compare(read.summary().profile());
         differences.forEach(warning -> LOG.warn("{}", warning));
-        Warning.requireAccepted(differences, properties.accepted());
+
         if (run.image().symmetry().compareTo(read.summary().profile().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
         }
@@ -121,14 +130,21 @@ record SiteImages(
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
-        read.inspection().requireAccepted(properties.accepted());
+        try {
+            read.inspection().requireAccepted(properties.accepted());
+        } catch (DatasetException e) {
+            // A renumbered class also looks like a missing one, whose remedy would be wrong. Both errors have one code.
+            Warning.requireAccepted(differences, properties.accepted());
+            throw e;
+        }
         return new SiteImages(
                 run,
                 dataset,
                 progress.heapBytes(),
                 progress.smallest(),
                 folder,
-                LabelLegend.of(run.classTable(), read.summary()));
+                LabelLegend.of(run.classTable(), read.summary()),
+                differences);
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
@@ -25,6 +26,9 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -74,15 +78,29 @@ class SiteImagesTest {
     }
 
     @Test
-    void refusesARunWhoseClassesHaveAnotherScale() {
+    void refusesARunWhoseClassesHaveAnotherScaleWithoutTellingTheCentreWhy() {
         accepted = List.of();
         RunSettings same = RUN.with("image.classProfiles", List.of("1: size=7~1 width=6~1 x=0.5~0 y=0.5~0"));
         RunSettings larger = RUN.with(Map.of(
                 "image.spacing", 3.0, "image.classProfiles", List.of("1: size=21~3 width=18~3 x=0.5~0 y=0.5~0")));
 
         assertThat(read(same, 0).legend().values()).containsExactly(0, 1);
-        assertThatThrownBy(() -> read(larger, 0))
-                .hasMessageContainingAll("times as small", "--accept spacing-units", "ADG-220");
+        var policy = new SitePolicy(
+                new PolicyProperties(PolicyProperties.Approval.DANGEROUSLY_UNCHECKED, 1, List.of()),
+                UnaryOperator.identity());
+        Path state = folder.resolve("state");
+        var reviewer = new RunReviewer(
+                properties(),
+                policy,
+                new SiteDecisions(new AuditLog(state, "mercy")),
+                new SiteView(),
+                SiteImages.cache(state, "mercy"),
+                new byte[16]);
+        assertThat(reviewer.review(same)).isInstanceOf(Review.Offer.class);
+        assertThat(reviewer.review(larger)).isInstanceOfSatisfying(Review.Refusal.class, refusal -> {
+            assertThat(refusal.message()).contains("times as small", "--accept spacing-units");
+            assertThat(refusal.participation()).hasToString("awaiting approval");
+        });
     }
 
     @Test

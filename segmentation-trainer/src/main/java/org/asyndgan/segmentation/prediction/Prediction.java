@@ -79,6 +79,9 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         var legend = new MaskLegend(
                 run.classTable(),
                 file.find(LabelLegend.METADATA, LabelLegend.class).orElseGet(() -> LabelLegend.of(run.classTable())));
+        if (!legend.legend().fits(run.classTable())) {
+            throw unusable("their legend does not fit their classes", null);
+        }
         try (Network network = run.uNet().open(0)) {
             assign(file, network);
             List<String> failures = new ArrayList<>();
@@ -98,6 +101,10 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             scans.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));
             Segmenter segmenter = new Segmenter(run, network);
             Set<String> warnings = new LinkedHashSet<>();
+            cases.stream()
+                    .flatMap(one -> one.part().stream())
+                    .forEach(part -> warnings.add(
+                            part.entry() + " holds several scans. Each has its own mask, named after its first file."));
             if (overwrite && !failures.isEmpty()) {
                 warnings.add("Some files could not be assigned to a case. If they have earlier masks in " + out
                         + ", those remain.");
@@ -107,7 +114,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             int masks = 0;
             Path staging = createStagingFolder();
             try {
-                removeEarlierMasks(scans);
+
                 for (int i = 0; i < cases.size(); i++) {
                     int before = i;
                     Optional<String> failure = segment(cases.get(i), run, scan -> {
@@ -118,7 +125,9 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                                 .add(mask(scan.files()).toString()));
                         write(scan, mask, legend, staging);
                     });
-                    failure.ifPresent(failures::add);
+                    if (failure.isPresent()) {
+                        failures.add(failure.get() + setAsideEarlierMask(scans.get(i)));
+                    }
                     masks += failure.isEmpty() ? 1 : 0;
                     progress.accept(i + 1.0, cases.size());
                 }
@@ -133,13 +142,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
     }
 
-    /** An earlier mask would otherwise pass for a new one if its case fails, or the command is interrupted. */
-    private void removeEarlierMasks(List<ScanFiles> cases) throws IOException {
-        for (ScanFiles files : cases) {
-            if (overwrite && Files.isRegularFile(out.resolve(mask(files)))) {
-                Files.deleteIfExists(out.resolve(mask(files)));
-            }
+    /** The earlier mask of a failed case would pass for a new one. Returns a sentence for the error, if there was one. */
+    private String setAsideEarlierMask(ScanFiles files) throws IOException {
+        Path earlier = out.resolve(mask(files));
+        if (!overwrite || !Files.isRegularFile(earlier)) {
+            return "";
         }
+        Path aside = earlier.resolveSibling(earlier.getFileName() + ".old");
+        return " Its earlier mask is now " + Files.move(earlier, aside, StandardCopyOption.REPLACE_EXISTING) + ".";
     }
 
     /** Reads a case and passes it on; returns the error message if the case itself is at fault. */

@@ -82,11 +82,11 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         }
         return Optional.of("The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
                 + new TreeMap<>(names)
-                + "; remap them with " + adviceFor(site)
+                + "; " + adviceFor(site)
                 + ", or add --accept class-names if only the spelling differs");
     }
 
-    /** Gives each of a site's classes its value in this table, and drops the classes that this table lacks. */
+    /** Gives each of a site's classes its value in this table, and drops its further classes. */
     private String adviceFor(SiteFolder site) {
         Map<Integer, Integer> moves = new TreeMap<>();
         site.classNames()
@@ -97,12 +97,13 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
                                         value > 0 && names.containsKey(other) && areOneClass(name, names.get(other)))
                                 .findFirst()
                                 .orElse(0)));
+        // A name that matches none may be a translation or a synonym of a class that is left over.
+        boolean isUnsure =
+                Collections.frequency(moves.values(), 0) > 1 && !moves.values().containsAll(values);
         moves.entrySet().removeIf(move -> move.getKey().equals(move.getValue()));
-        if (moves.values().stream().allMatch(value -> value == 0)) {
-            return "--label-map";
-        }
-        return site.labelMapping().adviceToMove(site.name(), moves)
-                + (moves.containsValue(0) ? " (0 drops a class whose name the run lacks)" : "");
+        return isUnsure || moves.isEmpty()
+                ? "give each class the run's name for it in dataset.json, or drop one that the run lacks with --label-map VALUE=0, and repeat the command"
+                : "remap them with " + site.labelMapping().adviceToMove(site.name(), moves);
     }
 
     /** Whether a site has the class of this value under another value. */
@@ -162,7 +163,8 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
                         ErrorCode.UNKNOWN_LABEL_VALUE,
                         "Label " + file + " contains the value " + label.at(p)
                                 + ", which is not among the run's label values "
-                                + this + ". Map it to one of them with --label-map " + label.at(p)
+                                + (names.isEmpty() ? this : new TreeMap<>(names))
+                                + ". Map it to one of them with --label-map " + label.at(p)
                                 + "=VALUE, or train a run whose --image-labels include it.");
             }
             return found;

@@ -45,10 +45,13 @@ final class CaseComparison {
         faults().forEach((name, code) ->
                 names.computeIfAbsent(code, first -> new ArrayList<>()).add(name));
         List<Warning> warnings = new ArrayList<>();
-        names.forEach((code, odd) -> warnings.add(new Warning(
-                WarningCode.MIXED_CONVENTIONS,
-                "Site " + site.name() + ": compared with its other cases, " + describe(code) + ": "
-                        + String.join(", ", odd) + ". Look at them, and correct their files or leave them out.")));
+        names.forEach(
+                (code, odd) -> warnings.add(
+                        new Warning(
+                                WarningCode.MIXED_CONVENTIONS,
+                                "Site " + site.name() + ": compared with its " + (cases.size() - odd.size())
+                                        + " other cases, " + describe(code) + ": " + String.join(", ", odd)
+                                        + ". The others may be the faulty ones instead, so look at both, and correct or leave out the wrong files.")));
         return warnings;
     }
 

@@ -10,6 +10,7 @@ import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -63,9 +64,27 @@ public record Conventions(
             pair.differences()
                     .forEach(difference -> warnings.add(new Warning(
                             difference.code(),
-                            "Site " + name + " differs from the sites of the run: " + difference.text())));
+                            "Site " + name + " differs from the sites of the run: " + advice(difference, site))));
         });
         return warnings;
+    }
+
+    /** If the names of the classes agree, a label map would only make them disagree. */
+    private String advice(SitePair.Difference difference, SiteProfile site) {
+        boolean areNamedAlike = difference.code() == WarningCode.SWAPPED_LABELS
+                && difference.classes().stream()
+                        .allMatch(value -> site.classNames().containsKey(value)
+                                && ClassTable.areOneClass(
+                                        site.classNames().get(value),
+                                        classes.names().getOrDefault(value, "")));
+        String text = areNamedAlike
+                ? "its values " + difference.classes()
+                        + " have the run's names, but look like other classes. Check on the contact sheet of `asyndgan inspect` that its names and its orientation are right."
+                : difference.text();
+        return text
+                + (difference.code().isSerious()
+                        ? " If its data is right, tell the centre, because the run may be wrong."
+                        : "");
     }
 
     /**

@@ -19,6 +19,17 @@ public record LabelLegend(List<Integer> values, List<String> notes) {
     /** Its key in the metadata of a network file. */
     public static final String METADATA = "legend";
 
+    /** Whether it has a value of its own for each of these classes, and printable notes. A network file may come from anyone. */
+    public boolean fits(ClassTable run) {
+        return values.size() == run.classes()
+                && values.stream()
+                                .filter(value -> value != null && value >= 0 && value <= Character.MAX_VALUE)
+                                .distinct()
+                                .count()
+                        == run.classes()
+                && String.join("", notes).matches("\\P{C}*");
+    }
+
     /** The legend of a network that belongs to no hospital. */
     public static LabelLegend of(ClassTable run) {
         return new LabelLegend(run.values(), List.of("These are the label values of the run, after any --label-map."));
@@ -26,14 +37,21 @@ public record LabelLegend(List<Integer> values, List<String> notes) {
 
     /** Reverses the label mapping of these sites as far as possible. If they disagree, the run's values are kept. */
     public static LabelLegend of(ClassTable run, DatasetSummary data) {
-        List<LabelLegend> legends = data.sites().stream()
-                .map(site -> of(run, site.files().labelMapping(), site.storedValues()))
-                .distinct()
-                .toList();
+        List<LabelLegend> legends =
+                data.sites().stream().map(site -> of(run, site)).distinct().toList();
         return legends.size() == 1 ? legends.get(0) : of(run);
     }
 
-    static LabelLegend of(ClassTable run, LabelMapping mapping, Set<Integer> stored) {
+    private static LabelLegend of(ClassTable run, DatasetSummary.Site site) {
+        if (site.files().description().isInferred()) {
+            return new LabelLegend(
+                    run.values(),
+                    List.of(
+                            "Your structures were read by name, so these are the run's values, and may not be those in your files."
+                                    + " To choose the values, list the classes in your dataset.json."));
+        }
+        LabelMapping mapping = site.files().labelMapping();
+        Set<Integer> stored = site.storedValues();
         List<Integer> values = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (int k = 0; k < run.classes(); k++) {

@@ -269,7 +269,7 @@ final class SitePair {
             if (explains(before, after)
                     && (best.isEmpty() || before - after > best.get().gain() + 1)) {
                 String text = "its classes lie as if its images were " + turn.description
-                        + ". Look at the contact sheet of `asyndgan inspect`, and turn the images and labels back, or correct the orientation in their headers.";
+                        + ". Look at the contact sheet of `asyndgan inspect`, and turn the images and labels back, or correct the orientation in their headers (docs/data.md, Conventions).";
                 best = Optional.of(
                         new Cause(new Difference(WarningCode.FLIPPED_SITE, shared(), text), undone, before - after));
             }

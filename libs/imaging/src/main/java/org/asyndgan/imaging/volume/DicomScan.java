@@ -41,10 +41,11 @@ public record DicomScan(Path entry, String name, List<Path> files) {
     public static List<DicomScan> in(Path entry) {
         List<Header> images = filesOf(entry)
                 .map(DicomFile::read)
-                .filter(file -> isImage(file) && file.has(Element.ROWS))
+                .filter(DicomScan::isImage)
                 .map(Header::of)
                 .toList();
         return groups(images, Header::series).stream()
+                .filter(series -> series.stream().anyMatch(Header::hasPixels))
                 .flatMap(series -> volumes(withoutCopies(series), 0).stream())
                 .map(volume -> new DicomScan(
                         entry,
@@ -80,7 +81,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
                 .toList();
     }
 
-    /** Divides a series only if its positions repeat, because some scanners also number the parts of one volume. */
+    /** Divides a series only into parts that each have all its positions, because some scanners also number the parts of one volume. */
     private static List<List<Header>> volumes(List<Header> slices, int repetition) {
         int positions = groups(slices, Header::position).size();
         if (positions == slices.size()
@@ -89,7 +90,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
             return List.of(slices);
         }
         Collection<List<Header>> parts = groups(slices, one -> one.repetitions().get(repetition));
-        if (parts.stream().anyMatch(part -> 2 * part.size() <= positions)) {
+        if (parts.stream().anyMatch(part -> groups(part, Header::position).size() < positions)) {
             return volumes(slices, repetition + 1);
         }
         return parts.stream()
@@ -106,6 +107,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
     /** What is kept of a file. Copies have the same {@code content}, which is empty without an instance UID. */
     private record Header(
             Path file,
+            boolean hasPixels,
             String name,
             String series,
             String position,
@@ -120,6 +122,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
                     .orElse("");
             return new Header(
                     file.path(),
+                    file.has(Element.ROWS),
                     number + Listing.name(file.path()).replaceFirst("\\.dcm$", ""),
                     file.text(Element.SERIES).orElse(""),
                     position,

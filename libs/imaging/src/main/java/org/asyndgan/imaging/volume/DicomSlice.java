@@ -77,6 +77,10 @@ record DicomSlice(
         if (file.has(Element.SEGMENTATION_TYPE)) {
             throw file.refused(SEGMENTATION);
         }
+        if (!file.has(Element.ROWS)) {
+            throw file.refused(
+                    "it belongs to a series of images, but has no pixels, so it may be truncated. Export it again");
+        }
         file.requireDecodable();
         if (frames != 1 || file.has(Element.FUNCTIONAL_GROUPS)) {
             throw file.refused(

@@ -1,11 +1,13 @@
 package org.asyndgan.imaging.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,19 @@ class DicomScanTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void neitherDropsATruncatedSliceNorDividesOverlappingSlabs() throws IOException {
+        write("a", slice -> slice.text(ACQUISITION, "IS", "1"));
+        new DicomWriter(3, 1, 7).without(0x00280010, 0x7fe00010).write(folder.resolve("b3"));
+        assertThatThrownBy(() -> Slices.read(List.of(folder), Optional.empty()))
+                .hasMessageContainingAll("b3", "truncated");
+
+        for (int z = 1; z < 4; z++) {
+            new DicomWriter(z, 1, 7).text(ACQUISITION, "IS", "2").write(folder.resolve("b" + z));
+        }
+        assertThatThrownBy(() -> Slices.read(List.of(folder), Optional.empty())).hasMessageContaining("same position");
+    }
 
     @Test
     void skipsWhatIsNoScanEvenIfItsPixelsCannotBeDecoded() throws IOException {

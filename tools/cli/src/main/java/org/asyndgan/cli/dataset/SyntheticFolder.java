@@ -71,6 +71,7 @@ public record SyntheticFolder(Path path) {
     private static final String SAMPLES_FILE = "samples.bin";
 
     private static final int MAX_BLOCK = 4096;
+    private static final int MAX_WINDOWS_NOTE_BYTES = 1024;
 
     /** A site states the size of its pictures. Beyond this side, the run's typical size must confirm it. */
     private static final int MAX_STATED_SIDE = 4096;
@@ -196,7 +197,8 @@ public record SyntheticFolder(Path path) {
 
     /** macOS and Windows add such files to a copied folder. */
     private static boolean isSmallSystemFile(Path file) {
-        return Listing.isSystemFile(file) && file.toFile().length() <= 4L * MAX_BLOCK;
+        long maxBytes = Listing.name(file).startsWith(".") ? 4L * MAX_BLOCK : MAX_WINDOWS_NOTE_BYTES;
+        return Listing.isSystemFile(file) && file.toFile().length() <= maxBytes;
     }
 
     private TrainingSample sample(long index, RunSettings run) {

@@ -33,8 +33,10 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
@@ -85,6 +87,27 @@ class ConventionsTest {
             }
             uNet.file(Map.of()).writeTo(centre.resolve(ModelFiles.FINAL));
         }
+    }
+
+    @Test
+    void advisesNoLabelMapWhileTheNamesAreInDoubt() throws IOException {
+        hospital(8, i -> Abdomen.of(i).numbered(2, 1));
+
+        Abdomen.named(site(), "Milz", "liver");
+        assertThat(refused(evaluate())).contains("the run's name").doesNotContain("1=0");
+
+        Abdomen.named(site(), "liver", "spleen");
+        assertThat(refused(evaluate())).contains("look like other classes").doesNotContain("--label-map");
+    }
+
+    @Test
+    void refusesALegendThatMergesClasses() throws IOException {
+        NetworkFile.read(centre.resolve(ModelFiles.FINAL))
+                .with(LabelLegend.METADATA, new LabelLegend(List.of(0, 1, 1), List.of()))
+                .writeTo(folder.resolve(ModelFiles.FINAL));
+
+        assertThat(refused(predict(folder, NEW.image().write(folder.resolve("a.nii")))))
+                .contains("legend", "ADG-626");
     }
 
     @Test
@@ -205,7 +228,7 @@ class ConventionsTest {
 
         refused(with(predict(centre, scan), "--overwrite"));
 
-        assertThat(folder.resolve("masks/a.nii.gz")).doesNotExist();
+        assertThat(folder.resolve("masks").toFile().list()).containsOnly("a.nii.gz.old", "legend.json");
     }
 
     @Test
