@@ -208,13 +208,17 @@ class DraftSimulation {
     }
 
     @Test
-    void waitsInsteadOfStoppingIfTheSiteThatMayHaveADenoiserHasDeclined() {
+    void continuesAfterARestartIfTheSiteWithADenoiserApprovesAfterAll() {
         dark.hasDenoiser = false;
         sites.add(bright);
         bright.end.present(SiteManifest.stateOnly(bright.id, "s", new Participation(ParticipationState.DECLINED, "")));
         start(dark);
 
-        assertWaitsForADenoiser();
+        assertThatThrownBy(loop::pollOnce).hasMessageContainingAll("restart the generator", "ADG-313");
+
+        sites.remove(bright);
+        start(bright);
+        runTo(2);
     }
 
     @ParameterizedTest

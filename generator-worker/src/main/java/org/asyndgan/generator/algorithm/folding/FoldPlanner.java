@@ -127,7 +127,8 @@ public final class FoldPlanner {
                     ErrorCode.NO_DENOISER,
                     "The run learns its draft from the sites' denoisers, but no site has one. A site has none if it has"
                             + " too few patients, withholds it, or finds that it has memorised images or that its images do not show their masks."
-                            + " Each site's page and log give the reason. Start a new run with more patients, with more --draft-site-steps if you had lowered them,"
+                            + " Each site's page and log give the reason. If a site that has declined or failed joins after all, restart the generator."
+                            + " Otherwise start a new run with more patients, with more --draft-site-steps if you had lowered them,"
                             + " or with --preset paper, which needs no denoiser. To try out a set-up with useless images, add --draft-unchecked.");
         }
         List<MemberChange> changes = membership.changes();

@@ -437,8 +437,10 @@ class DicomSeriesTest {
             image(2, 20).series("1.2.4").write(images("b"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM folder " + folder.resolve("images/p1") + " cannot be used: it holds 2 series, with a in one"
-                    + " and b in another. Keep only the files of one. (ADG-635)");
+            refuses("DICOM folder " + folder.resolve("images/p1")
+                    + " cannot be used: it holds 2 scans (a, b), and only you know which one is labelled."
+                    + " dcm2niix -z y -f %f-%s -o OUT IN writes one file for each; replace the folder by the labelled one as CASE.nii.gz,"
+                    + " or by several channels as CASE_0000.nii.gz and so on. (ADG-635)");
         }
 
         @Test
@@ -469,7 +471,7 @@ class DicomSeriesTest {
 
             refuses("DICOM file " + file
                     + " cannot be used: it is enhanced multi-frame DICOM, with several slices per file (here"
-                    + " 30). Convert the series to NIfTI with dcm2niix -z y -o OUT IN, or export it as classic DICOM,"
+                    + " 30). Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN, or export it as classic DICOM,"
                     + " one slice per file. (ADG-635)");
         }
 
@@ -539,11 +541,10 @@ class DicomSeriesTest {
         @Test
         void thatAreASegmentationObject() throws IOException {
             image(1, 10).write(images("a"));
-            Path file = label(1, 1).text(0x00080060, "CS", "SEG").write(labels("a"));
+            label(1, 1).text(0x00080060, "CS", "SEG").write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: it is a segmentation object (DICOM SEG), which is not"
-                    + " supported. Convert it to NIfTI with segimage2itkimage of dcmqi (--outputType nii"
-                    + " --mergeSegments) and use that as the patient's labels. (ADG-635)");
+            refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: " + DicomSlice.SEGMENTATION
+                    + ". (ADG-635)");
         }
 
         @Test
@@ -555,8 +556,8 @@ class DicomSeriesTest {
                     .write(labels("a"));
 
             refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: it contains contours (RTSTRUCT)"
-                    + " but no pixels. Convert them to NIfTI with plastimatch convert or dcmrtstruct2nii, and use that"
-                    + " as the patient's labels. (ADG-635)");
+                    + " but no pixels. Replace it by the masks of plastimatch convert --input FILE --referenced-ct images/CASE"
+                    + " --output-prefix labels/CASE --prefix-format nii.gz, or by those of dcmrtstruct2nii. (ADG-635)");
         }
 
         @Test
