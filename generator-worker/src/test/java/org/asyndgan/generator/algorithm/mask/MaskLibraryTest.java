@@ -89,14 +89,14 @@ class MaskLibraryTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
     void holdsFourTimesMoreMasksThanFitItsHeap() throws Exception {
         assertThat(exitCodeWithSmallHeap(20)).isZero();
     }
 
     /** Needs 6.2 GiB of disk. */
     @Test
-    @Tag("long")
+    @Tag("release")
     void holdsAHundredThousandMasksOfAHundredSitesInAHeapOf32MiB() throws Exception {
         assertThat(exitCodeWithSmallHeap(1000)).isZero();
     }

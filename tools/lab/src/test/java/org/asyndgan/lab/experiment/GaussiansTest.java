@@ -27,7 +27,7 @@ class GaussiansTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
     void learnTheMixtureThroughThreeDiscriminators() {
         GaussianResults results = Gaussians.run(300, 1, new RecordingObserver());
 
