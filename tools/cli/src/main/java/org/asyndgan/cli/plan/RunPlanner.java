@@ -48,6 +48,9 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
      */
     private static final int DENOISERS_PER_PRESET = 16;
 
+    /** A draft with fewer answers from each denoiser can end as saturated blots. The demo has this many. */
+    private static final long MIN_ANSWERS_PER_DENOISER = 35;
+
     /** The smallest size that the sites' default policy allows. */
     private static final int MIN_DRAFT_SIZE = 32;
 
@@ -162,7 +165,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         long answers =
                 Math.round(standard.draft().steps() * Math.max(lengthening, (double) denoisers / DENOISERS_PER_PRESET));
         // The draft network trains on each answer separately, so it learns as much in either mode.
-        long draftSteps = answers / answersPerStep(run, Math.max(1, denoisers));
+        long draftSteps =
+                Math.max(answers, MIN_ANSWERS_PER_DENOISER * denoisers) / answersPerStep(run, Math.max(1, denoisers));
         RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
         // An override of 0 asks for a sixth of the usual total.
         long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;

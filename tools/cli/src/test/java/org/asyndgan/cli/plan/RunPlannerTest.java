@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.imageio.ImageIO;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.inspect.DataProfile;
@@ -33,6 +34,18 @@ class RunPlannerTest {
     static void readsFourSitesOfPictures() {
         nuclei = DatasetSummary.of(DatasetFolder.open(Path.of("../../samples/nuclei")))
                 .profile();
+    }
+
+    @Test
+    void theQuickDraftGrowsBeyondFourSites() {
+        Map<String, SiteProfile> eight = new TreeMap<>(nuclei.sites());
+        nuclei.sites().forEach((name, site) -> eight.put(name + "-2", site));
+
+        assertThat(plan(Preset.QUICK, Map.of()).draftSteps()).isEqualTo(140);
+        assertThat(new RunPlanner(Preset.QUICK, Map.of())
+                        .plan(new DataProfile(eight))
+                        .draftSteps())
+                .isEqualTo(280);
     }
 
     @Test

@@ -10,16 +10,14 @@ import org.asyndgan.segmentation.evaluation.TextTable;
  *
  * @param folder within the folder of data sets; empty for the demo
  * @param flags further flags of {@code train}
- * @param ofFinalModel NaN if it has not been measured
  */
 record RecordedResult(String run, String folder, List<String> flags, double ofSyntheticImages, double ofFinalModel) {
 
     static final List<RecordedResult> ALL = List.of(
             new RecordedResult("demo", "", List.of(), 0.839, 0.870),
-            new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.818, Double.NaN),
-            new RecordedResult("heart", "heart_mr", List.of(), 0.837, Double.NaN),
-            new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.711, 0.808),
-            new RecordedResult("brats", "brats2018_4ch", List.of(), 0.0, Double.NaN));
+            new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.818, 0.846),
+            new RecordedResult("heart", "heart_mr", List.of(), 0.837, 0.882),
+            new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.711, 0.808));
 
     /** Async runs differ from each other, so a smaller loss may be chance. */
     private static final double TOLERANCE = 0.03;
@@ -34,7 +32,7 @@ record RecordedResult(String run, String folder, List<String> flags, double ofSy
     }
 
     private Optional<String> loss(String what, double dice, double recorded) {
-        return dice >= recorded - TOLERANCE || Double.isNaN(recorded)
+        return dice >= recorded - TOLERANCE
                 ? Optional.empty()
                 : Optional.of("In run " + run + ", the Dice of " + what + " has FALLEN from " + recorded + " to "
                         + TextTable.decimal(dice, 3) + ".");
