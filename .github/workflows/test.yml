@@ -43,4 +43,4 @@ jobs:
         with: {distribution: temurin, java-version: 17, cache: maven}
       - run: .ci/release archives tests
       - uses: actions/upload-artifact@v4
-        with: {name: archives, path: tools/cli/target/asyndgan-*.tar.gz*}
+        with: {name: archives, path: cli/target/asyndgan-*.tar.gz*}

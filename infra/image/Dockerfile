@@ -11,7 +11,7 @@ ARG MAVEN_FLAGS=
 WORKDIR /src
 COPY . .
 RUN if [ ! -d infra/image/target/layers ]; then \
-        ./mvnw -B -ntp -pl tools/cli -am -Pquick ${MAVEN_FLAGS} package && bash infra/image/layers; \
+        ./mvnw -B -ntp -pl cli -am -Pquick ${MAVEN_FLAGS} package && bash infra/image/layers; \
     fi
 
 FROM ${RUNTIME} AS worker

@@ -11,5 +11,24 @@
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>schemas</artifactId></dependency>
+
+    <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-test-fixtures</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>src/fixtures/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -57,7 +57,7 @@
             <configuration>
               <sources>
                 <source>../../libs/runtime/src/fixtures/java</source>
-                <source>../federation/src/fixtures/java</source>
+                <source>../../cli/src/fixtures/java</source>
                 <source>../../libs/kafka/src/fixtures/java</source>
               </sources>
             </configuration>

@@ -135,7 +135,7 @@ class SitePolicyTest {
 
     @Test
     void theDefaultRulesAcceptTheLargePreset() throws IOException {
-        String preset = Files.readString(Path.of("../tools/cli/src/main/resources/org/asyndgan/cli/plan/large.json"));
+        String preset = Files.readString(Path.of("../cli/src/main/resources/org/asyndgan/cli/plan/large.json"));
         RunSettings run = RunSettings.DEFAULT.with("image.size", 512).with(RunSettings.valuesIn(preset));
 
         assertThatCode(() -> policy().check(run)).doesNotThrowAnyException();
