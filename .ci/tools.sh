@@ -11,6 +11,14 @@ install() {
     (apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$@") >>"$logs/apt.log" 2>&1
 }
 
+install_browser() {
+    local missing=()
+    command -v node >/dev/null || missing+=(nodejs npm)
+    command -v chromium >/dev/null || missing+=(chromium)
+    [ ${#missing[@]} -eq 0 ] || install "${missing[@]}" \
+        || echo "SKIPPED: the tests that need ${missing[*]}, which could not be installed"
+}
+
 has_docker() { docker info >/dev/null 2>&1; }
 
 start_docker() {

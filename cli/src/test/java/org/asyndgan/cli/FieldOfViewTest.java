@@ -323,8 +323,8 @@ class FieldOfViewTest {
                 LocalSite first = LocalSite.of(run, masks.get(0), new byte[16]);
                 LocalSite second = LocalSite.of(run, masks.get(1), new byte[16]);
                 SampleFile samples = new SampleFile(folder, run)) {
-            var loops = new InProcessRun(
-                    CentralGenerator.of(run, network), List.of(first, second), Map.of(), GeneratorObserver.NONE);
+            var loops =
+                    new InProcessRun(CentralGenerator.of(run, network), List.of(first, second), GeneratorObserver.NONE);
             loops.runTo(run.steps());
             loops.publishSamples().forEach(samples::add);
             loops.generatorFile().writeTo(folder.resolve(GeneratorFile.NAME));

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The masks come straight from the model, so none is drawn again. Reading and measuring use none of the product's code.
  */
-@Tag("release")
+@Tag("long")
 class NewMasksTest {
 
     private static final int NEW = 100;

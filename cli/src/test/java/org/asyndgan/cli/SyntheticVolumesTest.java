@@ -144,7 +144,7 @@ class SyntheticVolumesTest {
                 LocalSite first = LocalSite.of(run, mercy, new byte[16]);
                 LocalSite second = LocalSite.of(run, north, new byte[16])) {
             CentralGenerator centre = CentralGenerator.of(run, network);
-            var loops = new InProcessRun(centre, List.of(first, second), Map.of(), GeneratorObserver.NONE);
+            var loops = new InProcessRun(centre, List.of(first, second), GeneratorObserver.NONE);
             loops.runTo(run.draftSteps());
             SyntheticBatch batch = centre.generate(centre.openOf(north.site())).get(0);
             assertThat(batch.images().shape()).containsExactly(1, 1, 32, 32);

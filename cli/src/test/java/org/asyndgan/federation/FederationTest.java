@@ -165,8 +165,7 @@ class FederationTest {
             }
         }
 
-        assertThat(Files.readAllLines(Path.of("../infra/managed/rights.csv")))
-                .isEqualTo(rows);
+        assertThat(Files.readAllLines(Path.of("../infra/managed/rights.csv"))).isEqualTo(rows);
     }
 
     @Test

@@ -50,7 +50,7 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
                     .forEach(site -> AnnotationSurvey.requireDeclared(
                             site, run.classTable(), run.image().plane(), accepted));
         }
-        return new ExperimentSettings(scaled, folder, summary, /* isRegrouped= */ false);
+        return new ExperimentSettings(scaled, folder, summary);
     }
 
     /** The networks store these settings, so they segment such pictures without asking again. */

@@ -44,15 +44,11 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** Returns the folder of the sample images. */
-    public static Path data() {
+    private static Path data() {
         return Path.of(System.getProperty("org.asyndgan.home", "."), "samples", "nuclei");
     }
 
     /** Prepares the sample images in a new run folder, and returns the demo's settings with the given overrides. */
-    public static RunSettings settings(Map<String, Object> overrides, RunFolder folder) {
-        return settings(data(), overrides, folder);
-    }
-
     public static RunSettings settings(Path samples, Map<String, Object> overrides, RunFolder folder) {
         var planner = new RunPlanner(Preset.QUICK, overrides);
         var local = new LocalSettings(samples.toString(), List.of(), Scoring.SYNTHETIC_ONLY, Map.of());

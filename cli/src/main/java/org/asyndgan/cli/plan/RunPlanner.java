@@ -1,7 +1,6 @@
 package org.asyndgan.cli.plan;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.ProfileChecks;
-import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
@@ -203,16 +201,12 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** Counts the sites that have enough patients for a denoiser; 0 in a run without a draft. */
     public static int denoisers(RunSettings run, DataProfile data) {
-        return denoisers(run, data.sites().values(), DenoiserGuard.STANDARD);
-    }
 
-    /** Counts the sites that have enough patients for this guard; 0 in a run without a draft. */
-    public static int denoisers(RunSettings run, Collection<SiteProfile> sites, DenoiserGuard guard) {
         if (run.draftSteps() == 0) {
             return 0;
         }
-        return (int) sites.stream()
-                .filter(site -> site.trainingCases() > 0 && site.patients() >= guard.minPatients())
+        return (int) data.sites().values().stream()
+                .filter(site -> site.trainingCases() > 0 && site.patients() >= DenoiserGuard.STANDARD.minPatients())
                 .count();
     }
 

@@ -1,6 +1,5 @@
 package org.asyndgan.cli.run;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,15 +9,12 @@ import org.asyndgan.discriminator.algorithm.AnswerJournal;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.SiteLoop;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.protocol.SiteGradient;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.memory.MemoryLog;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -32,17 +28,9 @@ public final class InProcessRun {
     private final List<String> denoiserVerdicts;
     private final Map<SiteId, SiteLoop> sites = new LinkedHashMap<>();
 
-    /**
-     * Sets up the run, and trains the denoiser of each site that has not loaded one.
-     *
-     * @param copyChecks an entry for each site whose alarms are to be counted. They pause no site, so the data set is
-     *     for measurements only
-     */
-    public InProcessRun(
-            CentralGenerator generator,
-            List<LocalSite> localSites,
-            Map<SiteId, CopyCheck> copyChecks,
-            GeneratorObserver observer) {
+    /** Sets up the run, and trains the denoiser of each site that has not loaded one. */
+    public InProcessRun(CentralGenerator generator, List<LocalSite> localSites, GeneratorObserver observer) {
+
         this.denoiserVerdicts = localSites.parallelStream()
                 .filter(local -> !local.denoiser().isLoaded())
                 .map(local ->
@@ -64,7 +52,7 @@ public final class InProcessRun {
                             SnapshotSchedule.none(),
                             AnswerJournal.inMemory(generator.run()),
                             () -> 0,
-                            copyChecks.containsKey(site) ? checking(local, copyChecks.get(site)) : SiteObserver.NONE));
+                            SiteObserver.NONE));
         }
         var link = log.generatorEnd(() -> Integer.MAX_VALUE);
         this.generator = generator;
@@ -77,15 +65,6 @@ public final class InProcessRun {
     /** Describes the result of each denoiser that the constructor has trained. */
     public List<String> denoiserVerdicts() {
         return denoiserVerdicts;
-    }
-
-    private static SiteObserver checking(LocalSite site, CopyCheck check) {
-        return new SiteObserver() {
-            @Override
-            public void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {
-                check.check(batch.isDraft() ? site.denoiser().revealedBy(batch) : batch);
-            }
-        };
     }
 
     /**

@@ -26,6 +26,7 @@ import org.testcontainers.utility.MountableFile;
  * {@link ComposeStackIT} covers the rest of the pipeline.
  */
 @Tag("long")
+@Tag("smoke")
 @Tag("container")
 @Testcontainers(disabledWithoutDocker = true)
 class ContainersIT {

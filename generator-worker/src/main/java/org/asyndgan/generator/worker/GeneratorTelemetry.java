@@ -77,15 +77,18 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Telemetry telemetry;
     private final Consumer<Preview> previews;
     private final Runnable checkStop;
+    private final boolean reportsPace;
     private final StepTelemetry steps;
     private final WaitTelemetry waits;
     private long masksReportedNanos = System.nanoTime();
 
-    GeneratorTelemetry(RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop) {
+    GeneratorTelemetry(
+            RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop, boolean reportsPace) {
         this.run = run;
         this.telemetry = telemetry;
         this.previews = previews;
         this.checkStop = checkStop;
+        this.reportsPace = reportsPace;
         this.steps = new StepTelemetry(run, telemetry);
         this.waits = new WaitTelemetry(run, telemetry);
     }
@@ -137,7 +140,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                                     "Warning: site " + member.site()
                                             + " has no denoiser, so the data set gets no cases in its style. The site's log says why."));
         }
-        if (!record.folds().isEmpty()) {
+        if (reportsPace && !record.folds().isEmpty()) {
             waits.reportPace(record, generator);
         }
     }

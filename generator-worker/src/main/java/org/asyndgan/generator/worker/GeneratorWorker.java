@@ -64,11 +64,18 @@ public final class GeneratorWorker implements WorkerRole {
     private final Set<SiteId> sites;
     private final Set<SiteId> without;
     private final Path results;
+    private final boolean reportsPace;
     private boolean isAnnounced;
     private boolean isFinished;
 
     GeneratorWorker(
-            WorkerProperties worker, GeneratorProperties properties, LinkSettings link, WorkerArguments arguments) {
+            WorkerProperties worker,
+            GeneratorProperties properties,
+            LinkSettings link,
+            WorkerArguments arguments,
+            Optional<Worker.Embedded> embedded) {
+        // Advice on one site's cores or network makes no sense if all sites share this process.
+        this.reportsPace = embedded.isEmpty();
         this.worker = worker;
         if (worker.run() == null) {
             throw SettingsException.missing("asyndgan.run (--run)", "the name of the run to create or resume");
@@ -116,7 +123,8 @@ public final class GeneratorWorker implements WorkerRole {
     public RunTask open(RunContext context) {
         RunSettings run = context.run();
         if (isFinished && Files.exists(generatorFile(run)) && !awaitsSamples(run)) {
-            return new FinishedRun(new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop));
+            return new FinishedRun(
+                    new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop, reportsPace));
         }
         requireWritableResults(run);
         OpenRun open = new OpenRun(context);
@@ -228,7 +236,8 @@ public final class GeneratorWorker implements WorkerRole {
             this.lock = context.own(new StateHandover(context.state()));
             lock.use(context::checkStop);
             LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(link, run));
-            this.telemetry = new GeneratorTelemetry(run, context.telemetry(), previews::send, this::checkInterruption);
+            this.telemetry = new GeneratorTelemetry(
+                    run, context.telemetry(), previews::send, this::checkInterruption, reportsPace);
         }
 
         /** Called during long operations. None follows a step that is in no snapshot, so none is saved. */

@@ -98,7 +98,7 @@ public final class Comparison {
             DatasetSummary summary,
             Function<SiteFolder, SiteDataset> loader,
             Path results) {
-        var settings = new ExperimentSettings(run, data, summary, /* isRegrouped= */ false);
+        var settings = new ExperimentSettings(run, data, summary);
         settings.requireTestCases();
         requireMemory(settings, TrainingSet.baselines(settings.sites()));
         return new Comparison(

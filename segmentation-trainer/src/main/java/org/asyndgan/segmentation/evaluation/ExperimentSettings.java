@@ -19,9 +19,8 @@ import org.asyndgan.protocol.RunSettings;
  * @param run run settings that include the labels and channels of the data
  * @param data the data set; the test cases of all sites are used, including sites that do not train
  * @param summary the statistics of that data set
- * @param isRegrouped whether the patients were divided into artificial sites, which may be too small for a denoiser
  */
-public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSummary summary, boolean isRegrouped) {
+public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSummary summary) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
     private static final int U_NET_METHOD = 6;

@@ -191,7 +191,9 @@ final class ImageDetail {
             sizes[regions[p]]++;
         }
         for (int region = 0; region < sums.length; region++) {
-            sums[region] /= Math.max(1, sizes[region]);
+            if (sizes[region] > 0) {
+                sums[region] /= sizes[region];
+            }
         }
         float[] means = new float[pixels.length];
         for (int p = 0; p < pixels.length; p++) {

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,7 +37,7 @@ import org.asyndgan.protocol.RunSettings;
  * <p>RGB images are compared in grey. Other channels are compared one by one, because their mean would dilute a copied
  * channel. Nearly empty real images and channels, such as a missing modality, are left out.
  *
- * <p>Immutable. Its memory, and the time of a search, are linear in the number of masks.
+ * <p>Thread-safe. Its memory, and the time of a search, are linear in the number of masks.
  */
 final class ImageIndex {
 
@@ -56,9 +58,6 @@ final class ImageIndex {
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
-    /** Views per channel whose detail, about 60 kB, is kept. That of the others, and of patches, is computed whenever it is needed. */
-    static final int KEPT_DETAILS = 256;
-
     /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
@@ -70,6 +69,9 @@ final class ImageIndex {
     private final List<Dihedral> symmetries;
     private final Map<String, String> patientByMask = new HashMap<>();
     private final Map<Integer, List<View>> viewsByChannel = new TreeMap<>();
+
+    /** The detail of the whole views that have been compared, about 60 kB each, as long as the heap has room. */
+    private final Map<View, SoftReference<RealPatch>> details = new ConcurrentHashMap<>();
 
     /**
      * Reads every real image once.
@@ -109,8 +111,8 @@ final class ImageIndex {
             if (hasContent(frame, grid(known, channel))) {
                 float[] means = GreyGrid.resampled(known, channel, run.isRgb() ? known.dim(0) : 1, frame.cells());
                 List<View> views = viewsByChannel.computeIfAbsent(channel, first -> new ArrayList<>());
-                RealPatch kept = frame.isWhole() && views.size() < KEPT_DETAILS ? patch(real, channel) : null;
-                views.add(new View(id, channel, image, patient, new SketchMap(means, frame.cells()), kept));
+
+                views.add(new View(id, channel, image, patient, new SketchMap(means, frame.cells())));
             }
         }
     }
@@ -264,10 +266,15 @@ final class ImageIndex {
     }
 
     private RealPatch patch(View view, Crop place) {
-        if (view.keptOrNull() != null) {
-            return view.keptOrNull();
+        SoftReference<RealPatch> kept = details.get(view);
+        RealPatch patch = kept == null ? null : kept.get();
+        if (patch == null) {
+            patch = patch(real(view.mask(), place), view.channel());
+            if (frame.isWhole()) {
+                details.put(view, new SoftReference<>(patch));
+            }
         }
-        return patch(real(view.mask(), place), view.channel());
+        return patch;
     }
 
     private RealPatch patch(TrainingSample real, int channel) {
@@ -327,8 +334,7 @@ final class ImageIndex {
     record Match(String mask, int image, String patient, Crop place, double correlation) {}
 
     /** One channel of the real image of a shared mask. An uncropped image has a single view. */
-    private record View(
-            String mask, int channel, int image, String patient, SketchMap sketches, RealPatch keptOrNull) {}
+    private record View(String mask, int channel, int image, String patient, SketchMap sketches) {}
 
     /** The part of a view that an image is compared with. */
     private record RealPatch(ImageDetail detail, int content) {

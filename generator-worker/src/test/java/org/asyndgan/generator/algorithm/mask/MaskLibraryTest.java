@@ -89,14 +89,14 @@ class MaskLibraryTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void holdsFourTimesMoreMasksThanFitItsHeap() throws Exception {
         assertThat(exitCodeWithSmallHeap(20)).isZero();
     }
 
     /** Needs 6.2 GiB of disk. */
     @Test
-    @Tag("release")
+    @Tag("long")
     void holdsAHundredThousandMasksOfAHundredSitesInAHeapOf32MiB() throws Exception {
         assertThat(exitCodeWithSmallHeap(1000)).isZero();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("release")
+@Tag("long")
 class SteadyMemoryTest {
 
     /** Use -Dnn.steady.steps=10000 for the full test. */

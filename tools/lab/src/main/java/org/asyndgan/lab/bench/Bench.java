@@ -13,8 +13,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "asyndgan bench",
         synopsisSubcommandLabel = "COMMAND",
-        description = {"Runs the benchmarks and the soak test.", ""},
-        subcommands = {AsyncCommand.class, PatchCommand.class, SoakCommand.class})
+        description = {"Runs the benchmark and the soak test.", ""},
+        subcommands = SoakCommand.class)
 public final class Bench implements Runnable {
 
     private static final String JMH = "JMH options, such as -p to set a parameter or -lp to list the parameters.";
@@ -42,22 +42,9 @@ public final class Bench implements Runnable {
             footer = "  ./asyndgan bench compute -p setting=A,DEFAULT -p network=UNET")
     void compute(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
             throws IOException {
-        measure(NetworkBenchmark.class, options);
-    }
-
-    @Command(
-            mixinStandardHelpOptions = true,
-            description =
-                    "Measures the gradients applied per second, for the same training in one process and through Kafka.",
-            footer = "  ./asyndgan bench pipeline -p sites=1")
-    void pipeline(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
-            throws IOException {
-        measure(PipelineBenchmark.class, options);
-    }
-
-    private static void measure(Class<?> benchmark, String... options) throws IOException {
         org.openjdk.jmh.Main.main(Stream.concat(
-                        Stream.of(benchmark.getSimpleName()), Stream.of(options == null ? new String[0] : options))
+                        Stream.of(NetworkBenchmark.class.getSimpleName()),
+                        Stream.of(options == null ? new String[0] : options))
                 .toArray(String[]::new));
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The soak test and the JMH benchmarks.
+ * The soak test and the JMH benchmark.
  *
  * <p>{@code SoakCommand} kills workers during small runs and audits their journals. {@code NetworkBenchmark} times
- * single networks, and {@code PipelineBenchmark} end-to-end training.
+ * single networks.
  */
 package org.asyndgan.lab.bench;

@@ -11,7 +11,6 @@ import org.asyndgan.cli.report.ContactSheet;
 import org.asyndgan.cli.report.Html;
 import org.asyndgan.cli.report.ResultPage;
 import org.asyndgan.discriminator.algorithm.LocalSite;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -33,9 +32,6 @@ public final class Experiment {
 
     private static final int SHEET_ROWS = 5;
     private static final int SHEET_CANDIDATES = 200;
-
-    /** The paper's ten sites have three or four patients each. */
-    private static final DenoiserGuard SMALL_SITE_GUARD = new DenoiserGuard(2, /* restrainsTraining= */ true);
 
     private final ExperimentSettings settings;
     private final RunSettings run;
@@ -84,7 +80,7 @@ public final class Experiment {
     private byte[][] generate(SegmentationData real, ExperimentObserver observer) {
         observer.stage("Training the generator");
         List<LocalSite> sites = settings.siteFolders().stream().map(this::open).toList();
-        try (var training = new InProcessTraining(run, CentralGenerator.network(run), sites, Map.of())) {
+        try (var training = new InProcessTraining(run, CentralGenerator.network(run), sites)) {
             training.denoiserVerdicts().forEach(observer::note);
             List<TrainingSample> samples = training.finish(observer);
             List<List<TrainingSample>> bands = List.of(
@@ -96,13 +92,7 @@ public final class Experiment {
     }
 
     private LocalSite open(SiteFolder files) {
-        LocalSite site = LocalSite.of(run, SiteDataset.load(files, run.classTable(), run.dataset()));
-        return site.with(site.denoiserPlan().with(guard(settings)));
-    }
-
-    /** The rules under which the experiment's sites train their denoisers. */
-    static DenoiserGuard guard(ExperimentSettings settings) {
-        return settings.isRegrouped() ? SMALL_SITE_GUARD : DenoiserGuard.STANDARD;
+        return LocalSite.of(run, SiteDataset.load(files, run.classTable(), run.dataset()));
     }
 
     private void write(List<UNetScore> scores) {

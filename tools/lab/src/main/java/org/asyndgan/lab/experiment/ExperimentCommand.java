@@ -3,7 +3,6 @@ package org.asyndgan.lab.experiment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.cli.option.LabelOptions;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.RunFlags;
@@ -20,11 +19,9 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
-import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.evaluation.Utility;
@@ -44,7 +41,7 @@ import picocli.CommandLine.Option;
                     + " more training sets. Interrupted training restarts from the beginning."
         },
         footer = {
-            "  ./asyndgan experiment --data /data/brats --out runs/brats --sites-by-lesion-size 10",
+            "  ./asyndgan experiment --data /data/brats --out runs/brats",
             "  ./asyndgan experiment --data /data/brain --out runs/brain --tuning \\",
             "      --train-on real-all,own-sites,synthetic,both-sites"
         })
@@ -64,14 +61,6 @@ public final class ExperimentCommand implements Runnable {
             description = "Training sets to compare: real-all, own-SITE, fedavg (a federated U-Net), "
                     + " synthetic, both-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
-
-    @Option(
-            names = "--sites-by-lesion-size",
-            paramLabel = "N",
-            description =
-                    "Regroups the training patients into N equal sites by lesion size, as in the paper."
-                            + " These sites train a denoiser even if they have only 2 patients, instead of the 5 that a real site needs.")
-    private Optional<Integer> sizeGroups = Optional.empty();
 
     @Option(names = "--tuning", description = "Evaluates on a fifth of the training patients, not on the test set.")
     private boolean tuning;
@@ -99,7 +88,8 @@ public final class ExperimentCommand implements Runnable {
             screen.stage("Reading the images in " + data);
             ExperimentSettings settings = settings(planner, plane, screen);
             List<TrainingSet> sets = TrainingSet.named(trainOn, TrainingSet.all(settings.sites()));
-            int denoisers = denoisers(settings);
+            int denoisers =
+                    RunPlanner.denoisers(settings.run(), settings.summary().profile());
             if (sets.stream().anyMatch(TrainingSet::usesSynthetic)) {
                 RunPlanner.requireDenoiser(settings.run(), denoisers);
             }
@@ -145,24 +135,6 @@ public final class ExperimentCommand implements Runnable {
         Warning.requireAccepted(ofDraft, warnings.accepted());
         ofDraft.forEach(warning -> screen.note(warning.toString()));
         NameCheck.unusedChannels(files, run.dataset()).forEach(screen::note);
-        return withSites(run, files, summary);
-    }
-
-    private ExperimentSettings withSites(RunSettings run, DatasetFolder files, DatasetSummary summary) {
-        if (sizeGroups.isEmpty()) {
-            return new ExperimentSettings(run, files, summary, /* isRegrouped= */ false);
-        }
-        files.sites().forEach(Comparison::requireDisjointPatients);
-        DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get());
-        DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
-        return new ExperimentSettings(run, groups, ofGroups, /* isRegrouped= */ true);
-    }
-
-    /** The number of the experiment's sites that will train a denoiser. */
-    private int denoisers(ExperimentSettings settings) {
-        List<SiteProfile> profiles = settings.sites().stream()
-                .map(settings.summary().profile().sites()::get)
-                .toList();
-        return RunPlanner.denoisers(settings.run(), profiles, Experiment.guard(settings));
+        return new ExperimentSettings(run, files, summary);
     }
 }

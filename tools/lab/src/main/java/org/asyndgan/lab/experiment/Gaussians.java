@@ -121,7 +121,7 @@ public final class Gaussians {
             sites.add(LocalSite.of(run, site, secret, discriminator));
         }
         Network generator = GENERATOR.open(weights.at("generator").value());
-        try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
+        try (InProcessTraining gan = new InProcessTraining(run, generator, sites)) {
             return gan.finish(observer).stream()
                     .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))

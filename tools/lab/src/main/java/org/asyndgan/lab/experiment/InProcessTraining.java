@@ -2,17 +2,14 @@ package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
-import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 
@@ -35,19 +32,17 @@ public final class InProcessTraining implements AutoCloseable {
         this(
                 run,
                 CentralGenerator.network(run),
-                data.stream().map(site -> LocalSite.of(run, site)).toList(),
-                Map.of());
+                data.stream().map(site -> LocalSite.of(run, site)).toList());
     }
 
     /** Takes ownership of the generator and the sites, which are closed with this object. */
-    public InProcessTraining(
-            RunSettings run, Network generator, List<LocalSite> sites, Map<SiteId, CopyCheck> copyChecks) {
+    public InProcessTraining(RunSettings run, Network generator, List<LocalSite> sites) {
         this.run = run;
         this.generator = generator;
         this.sites = sites;
 
         this.central = CentralGenerator.of(run, generator);
-        this.loops = new InProcessRun(central, sites, copyChecks, new Recorder());
+        this.loops = new InProcessRun(central, sites, new Recorder());
     }
 
     public void runTo(long step) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code asyndgan attack} on a tiny run. */
-@Tag("release")
+@Tag("long")
 class AttackCommandIT {
 
     private static final int SIDE = 32;

@@ -26,7 +26,7 @@ class GradientMatchingTest {
             "image.size", SIDE, "image.symmetry", "NONE", "discriminator.kind", "PATCH", "discriminator.layers", 3));
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void gradientMatchingReconstructsAnImageOnlyWithoutTheProtections() {
         AuditedSite site = site(16, null);
         Target target = new Target(site.members().get(3), true, new Seed(1));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generator, two sites and the segmentation trainer as four processes against a broker that restarts. */
-@Tag("release")
+@Tag("long")
 class FourProcessesIT {
 
     private static final String EAST = "site-east";

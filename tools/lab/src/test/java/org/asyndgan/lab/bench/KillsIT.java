@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short, fixed version of {@code asyndgan soak} in sync mode. {@link TorchKillsIT} covers async mode. */
 @Tag("long")
+@Tag("smoke")
 class KillsIT {
 
     private static final long STEPS = 120;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the demo's GAN and U-Net with the demo's settings, but without Kafka, copy checks and baselines. */
-@Tag("release")
+@Tag("long")
 class DemoQualityIT {
 
     /** The demo prints about 0.85. Another processor rounds differently, which acts like another seed. */

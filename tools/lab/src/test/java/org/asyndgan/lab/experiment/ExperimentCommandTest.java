@@ -3,13 +3,10 @@ package org.asyndgan.lab.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("release")
+@Tag("long")
 class ExperimentCommandTest {
 
     @TempDir
@@ -80,20 +77,6 @@ class ExperimentCommandTest {
 
         assertThat(run(1, experiment("--segmentation-steps=1", "--steps=2")))
                 .contains("u-net-method was not set", "ADG-623");
-    }
-
-    @Test
-    void announcesTheDenoisersOfSmallArtificialSites() {
-        var out = new ByteArrayOutputStream();
-        PrintStream original = System.out;
-        System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
-        try {
-            run(0, experimentOn("real-all", "--segmentation-steps=1", "--steps=2", "--sites-by-lesion-size=2"));
-        } finally {
-            System.setOut(original);
-        }
-
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("for the denoisers at 2 sites");
     }
 
     @Test

@@ -95,7 +95,7 @@ class ExperimentTest {
         try (var network = CentralGenerator.network(run);
                 var generator = CentralGenerator.of(run, network);
                 var site = LocalSite.of(run, east)) {
-            new InProcessRun(generator, List.of(site), Map.of(), recorder).runTo(40);
+            new InProcessRun(generator, List.of(site), recorder).runTo(40);
         }
 
         assertThat(journal)
@@ -230,7 +230,7 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, String... sets) {
-        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), /* isRegrouped= */ false);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()));
         return new Experiment(settings, results(out))
                 .run(TrainingSet.named(List.of(sets), TrainingSet.all(settings.sites())), observer);
     }

@@ -27,7 +27,7 @@ class GaussiansTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void learnTheMixtureThroughThreeDiscriminators() {
         GaussianResults results = Gaussians.run(300, 1, new RecordingObserver());
 

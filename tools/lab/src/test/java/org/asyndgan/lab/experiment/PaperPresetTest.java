@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures whether the images follow their masks, because a U-Net's Dice can pass blobs and grids. */
-@Tag("release")
+@Tag("long")
 class PaperPresetTest {
 
     private static final RunSettings RUN = Preset.PAPER
