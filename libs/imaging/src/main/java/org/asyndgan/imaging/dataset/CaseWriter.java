@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
@@ -106,7 +105,11 @@ public record CaseWriter(Path folder, String suffix) {
     }
 
     private static int[] values(int count, IntUnaryOperator value) {
-        return IntStream.range(0, count).map(value).toArray();
+        int[] values = new int[count];
+        for (int p = 0; p < count; p++) {
+            values[p] = value.applyAsInt(p);
+        }
+        return values;
     }
 
     private Path newLabel(String name, String ending) {

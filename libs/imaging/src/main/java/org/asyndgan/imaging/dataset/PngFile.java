@@ -45,9 +45,15 @@ public final class PngFile {
     public static void write(Path file, int[] values, int channels, int height, int width, boolean isWide) {
         int type = isWide ? DataBuffer.TYPE_USHORT : DataBuffer.TYPE_BYTE;
         WritableRaster raster = Raster.createInterleavedRaster(type, width, height, channels, new Point(0, 0));
-        for (int i = 0; i < values.length; i++) {
-            int p = i % (height * width);
-            raster.setSample(p % width, p / width, i / (height * width), values[i]);
+        int plane = height * width;
+        for (int c = 0; c < channels; c++) {
+            raster.setSamples(
+                    0,
+                    0,
+                    width,
+                    height,
+                    c,
+                    channels == 1 ? values : Arrays.copyOfRange(values, c * plane, (c + 1) * plane));
         }
         ColorSpace space = ColorSpace.getInstance(channels == 3 ? ColorSpace.CS_sRGB : ColorSpace.CS_GRAY);
         var model = new ComponentColorModel(space, false, false, ComponentColorModel.OPAQUE, type);

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.file;
 
 import java.awt.image.Raster;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -149,13 +150,25 @@ public final class StoredImage {
 
     /** Converts every sample and moves it to its upright position. All channels of a palette read the index. */
     private RawImage planes(int channels, int depth, Conversion conversion) {
-        Dihedral transform = orientation().transform();
-        RawImage image = new RawImage(channels, height(), width(), depth, i -> {
-            int channel = i / pixels();
-            int source = transform.source(i % pixels(), raster.getHeight(), raster.getWidth());
-            return conversion.of(channel, sample(palette.isPresent() ? 0 : channel, source));
+        double[] samples = new double[width()];
+        RawImage image = new RawImage(channels, height(), width(), depth, (channel, y, row) -> {
+            readUprightRow(palette.isPresent() ? 0 : channel, y, samples);
+            for (int x = 0; x < row.length; x++) {
+                row[x] = conversion.of(channel, samples[x]);
+            }
         });
         return image.greyIfEqual();
+    }
+
+    private void readUprightRow(int band, int y, double[] row) {
+        Dihedral transform = orientation().transform();
+        if (transform.equals(Dihedral.IDENTITY)) {
+            raster.getSamples(raster.getMinX(), raster.getMinY() + y, row.length, 1, band, row);
+        } else {
+            Arrays.setAll(
+                    row,
+                    x -> sample(band, transform.source(y * row.length + x, raster.getHeight(), raster.getWidth())));
+        }
     }
 
     private RawImage resolved(Palette entries) {

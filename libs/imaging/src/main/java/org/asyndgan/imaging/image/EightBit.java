@@ -10,6 +10,9 @@ import org.asyndgan.base.FloatTensor;
  */
 public final class EightBit {
 
+    /** The value of each level. Looking it up is faster than dividing. */
+    private static final FloatTensor VALUES = FloatTensor.generate(level -> level / 127.5f - 1, 256);
+
     private EightBit() {}
 
     /** Rounds to the nearest byte, row-major; values outside [-1, 1] are clipped. NaN becomes 0. */
@@ -24,7 +27,7 @@ public final class EightBit {
     public static FloatTensor decode(byte[] bytes, int... shape) {
         float[] values = new float[bytes.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = (bytes[i] & 0xFF) / 127.5f - 1;
+            values[i] = VALUES.at(bytes[i] & 0xFF);
         }
         return FloatTensor.adopt(values, shape);
     }

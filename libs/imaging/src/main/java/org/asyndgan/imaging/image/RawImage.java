@@ -2,6 +2,7 @@ package org.asyndgan.imaging.image;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,16 @@ public final class RawImage {
      * @param bits 8 or 16
      */
     public RawImage(int channels, int height, int width, int bits, IntUnaryOperator sampleAt) {
+        this(
+                channels,
+                height,
+                width,
+                bits,
+                (channel, y, row) -> Arrays.setAll(row, x -> sampleAt.applyAsInt((channel * height + y) * width + x)));
+    }
+
+    /** Creates such an image row by row. */
+    public RawImage(int channels, int height, int width, int bits, Rows rows) {
         int size = Math.multiplyExact(Math.multiplyExact(channels, height), width);
         requireShape(channels, height, width, bits);
         this.channels = channels;
@@ -35,11 +46,15 @@ public final class RawImage {
         this.bits = bits;
         this.bytes = new byte[bits == 8 ? size : 0];
         this.samples = new char[bits == 8 ? 0 : size];
-        for (int i = 0; i < size; i++) {
-            if (bits == 8) {
-                bytes[i] = (byte) sampleAt.applyAsInt(i);
-            } else {
-                samples[i] = (char) sampleAt.applyAsInt(i);
+        int[] row = new int[width];
+        for (int line = 0; line < channels * height; line++) {
+            rows.read(line / height, line % height, row);
+            for (int x = 0; x < width; x++) {
+                if (bits == 8) {
+                    bytes[line * width + x] = (byte) row[x];
+                } else {
+                    samples[line * width + x] = (char) row[x];
+                }
             }
         }
     }
@@ -129,5 +144,12 @@ public final class RawImage {
     @Override
     public String toString() {
         return "uint" + bits + "[" + channels + ", " + height + ", " + width + "]";
+    }
+
+    /** The source of an image's samples. */
+    public interface Rows {
+
+        /** Fills the array with one row of a channel. */
+        void read(int channel, int y, int[] row);
     }
 }
