@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
-import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +56,9 @@ final class ImageIndex {
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
+    /** Whole views whose detail, about 60 kB, is kept. That of the others, and of patches, is computed whenever it is needed. */
+    static final int KEPT_DETAILS = 512;
+
     /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
@@ -70,8 +71,8 @@ final class ImageIndex {
     private final Map<String, String> patientByMask = new HashMap<>();
     private final Map<Integer, List<View>> viewsByChannel = new TreeMap<>();
 
-    /** The detail of the whole views that have been compared, about 60 kB each, as long as the heap has room. */
-    private final Map<View, SoftReference<RealPatch>> details = new ConcurrentHashMap<>();
+    /** The detail of whole views, from the least recently used one on. Guarded by itself. */
+    private final Map<View, RealPatch> details = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     /**
      * Reads every real image once.
@@ -266,15 +267,25 @@ final class ImageIndex {
     }
 
     private RealPatch patch(View view, Crop place) {
-        SoftReference<RealPatch> kept = details.get(view);
-        RealPatch patch = kept == null ? null : kept.get();
-        if (patch == null) {
-            patch = patch(real(view.mask(), place), view.channel());
-            if (frame.isWhole()) {
-                details.put(view, new SoftReference<>(patch));
+        synchronized (details) {
+            if (details.containsKey(view)) {
+                return details.get(view);
             }
         }
+        RealPatch patch = patch(real(view.mask(), place), view.channel());
+        if (frame.isWhole()) {
+            keep(view, patch);
+        }
         return patch;
+    }
+
+    private void keep(View view, RealPatch patch) {
+        synchronized (details) {
+            details.put(view, patch);
+            if (details.size() > KEPT_DETAILS) {
+                details.remove(details.keySet().iterator().next());
+            }
+        }
     }
 
     private RealPatch patch(TrainingSample real, int channel) {

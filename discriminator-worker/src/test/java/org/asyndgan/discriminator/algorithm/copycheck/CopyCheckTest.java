@@ -288,8 +288,8 @@ class CopyCheckTest {
     }
 
     @Test
-    void findsACopyAtASiteWithMoreImagesThanItsCalibrationUses() {
-        int last = 256;
+    void findsACopyAtASiteWithMoreImagesThanAreKept() {
+        int last = ImageIndex.KEPT_DETAILS;
         TexturedSite large = TexturedSite.of(RUN, last + 1);
 
         Optional<CopyAlarm> alarm = large.check(Mode.PAUSE).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
