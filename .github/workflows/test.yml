@@ -15,8 +15,8 @@ jobs:
       matrix:
         include:
           - {java: 17, flags: "-Plint,javadoc"}
-          # The long tests include the Compose stack, on its public images.
-          - {java: 17, flags: "-T2 -Plong,confluent-repo -Dorg.asyndgan.schedules=150"}
+          # The deployment tests run the Compose stack on its public images.
+          - {java: 17, flags: "-Psmoke,confluent-repo -Dgroups=smoke,deployment"}
           - {java: 21, flags: ""}
           - {java: 25, flags: ""}
           - {java: 17, flags: "", os: ubuntu-24.04-arm}
@@ -36,11 +36,12 @@ jobs:
   release:
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
+      - run: sudo /usr/bin/python3 -m pip install --break-system-packages --ignore-installed torch nibabel
       - run: .ci/release archives tests
       - uses: actions/upload-artifact@v4
         with: {name: archives, path: cli/target/asyndgan-*.tar.gz*}

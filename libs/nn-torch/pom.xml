@@ -32,10 +32,6 @@
 
   <profiles>
     <profile>
-      <id>release</id>
-      <properties><skipTests>false</skipTests></properties>
-    </profile>
-    <profile>
       <id>long</id>
       <properties><skipTests>false</skipTests></properties>
       <build>

@@ -31,7 +31,11 @@ import java.util.concurrent.TimeUnit;
 final class Browser {
 
     private static final Path SCRIPTS = Path.of("src/test/node");
-    private static final Path INSTALLED = Path.of("target/node");
+
+    /** Several test JVMs may install at the same time. */
+    private static final Path INSTALLED =
+            Path.of("target/node-" + ProcessHandle.current().pid());
+
     private static final List<String> CHROMIUMS = List.of("/usr/bin/chromium", "/usr/bin/chromium-browser");
 
     private Browser() {}
