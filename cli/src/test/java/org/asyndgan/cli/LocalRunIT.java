@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Resumes a local run, exports its weights, starts another run from them and replays it. */
 @Tag("long")
+@Tag("smoke")
 class LocalRunIT {
 
     @TempDir
@@ -102,6 +103,16 @@ class LocalRunIT {
                 new ObjectMapper().readTree(out.resolve("report.json").toFile()).at("/utility/sites/0/ownPatients");
         assertThat(own.at("/both/value").isNumber()).isTrue();
         assertThat(own).isEqualTo(report().at("/utility/sites/1/ownPatients"));
+    }
+
+    @Test
+    void aRunThatHasFoundCopiesFailsAgainWhenItIsResumed() throws IOException {
+        Files.createDirectory(first.copies());
+        try {
+            assertThat(TinyTraining.refused(resume("--no-live"))).contains("ADG-450");
+        } finally {
+            Files.delete(first.copies());
+        }
     }
 
     @Test

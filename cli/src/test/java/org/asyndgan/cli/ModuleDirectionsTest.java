@@ -74,6 +74,10 @@ class ModuleDirectionsTest {
             .because("kits and rights are made before any worker runs");
 
     @ArchTest
+    static final ArchRule live =
+            knowsNone("live", "org.asyndgan.cli..").because("it is a worker, which the command line starts");
+
+    @ArchTest
     static final ArchRule evaluation = knowsNone(
                     "segmentation.evaluation", "org.asyndgan.kafka..", "org.asyndgan.cli..")
             .because("comparisons run in one process");

@@ -164,13 +164,6 @@ class WrongInputTest {
         assertReported(train(data, "--compare-sites", "--no-baselines"), 1, "--compare-sites", "choose one");
     }
 
-    @Test
-    void aSiteNamedAll() throws IOException {
-        Files.move(data.resolve("north"), data.resolve("all"));
-
-        assertReported(train(data), 1, "Site all", "--no-baselines", "ADG-218");
-    }
-
     private Outcome train(Path from, String... more) {
         List<String> all =
                 new ArrayList<>(List.of("train", "--data=" + from, "--run=first", "--runs=" + folder.resolve("runs")));

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LockFile;
 import org.asyndgan.cli.centre.GeneratorCommand;
 import org.asyndgan.cli.centre.LiveCommand;
@@ -124,6 +126,12 @@ final class LocalOptions {
             }
             if (Files.exists(folder.report())) {
                 screen.note("Run " + requested.name() + " is already finished. Report: " + folder.report());
+                if (Files.exists(folder.copies())) {
+                    throw new CodedException(
+                            ErrorCode.COPY_ALARM,
+                            "Its data set has near copies of real images. Do not share it before you have looked at the pictures in "
+                                    + folder.copies() + ".");
+                }
                 return 0;
             }
             screen.stage("Reading the images in " + (resume ? folder.data() : data));

@@ -58,7 +58,7 @@ public final class LocalData {
      * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
      * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 if there are no
-     *     training or test images, ADG-218 if a site is named "all"
+     *     training or test images
      */
     public static LocalData of(LocalSettings local, RunFolder run, Plane plane) {
         if (Files.exists(run.data())) {
@@ -89,14 +89,7 @@ public final class LocalData {
                             + " and near-duplicate pictures count as one patient; add"
                             + " images, or fill in the manifest's split column.");
         }
-        LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));
-        if (data.siteIds().contains(new SiteId("all")) && local.scoring() != Scoring.SYNTHETIC_ONLY) {
-            throw new CodedException(
-                    ErrorCode.SITE_NAME_INVALID,
-                    "Site all in " + local.data() + " uses a name that is reserved for the baseline trained on all"
-                            + " sites. Rename its folder, or add --no-baselines.");
-        }
-        return data;
+        return new LocalData(folder, summary, Inspection.of(folder, summary));
     }
 
     public DatasetFolder folder() {

@@ -232,6 +232,11 @@ public record RunFolder(Path path) {
         return path.resolve("report.html");
     }
 
+    /** The folder that exists only if the data set has copies of real images. */
+    public Path copies() {
+        return path.resolve("copies");
+    }
+
     /** The folder passed to every worker as {@code --state}. */
     public Path state() {
         return path.resolve("state");

@@ -232,8 +232,7 @@ public final class LocalRun {
             requireNotStopped();
             return all.get(index);
         });
-        DatasetCopies copies = DatasetCopies.find(
-                run, synthetic, List.of(), real, folder.path().resolve("copies"), screen);
+        DatasetCopies copies = DatasetCopies.find(run, synthetic, List.of(), real, folder.copies(), screen);
         SyntheticFolder.of(folder.path())
                 .addResults(samples, run, List.of(), DatasetValidation.NONE, Optional.of(copies.description()));
         return copies;

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.report.HealthyPatients;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.segmentation.evaluation.Estimate;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
@@ -40,13 +41,23 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings)
                 "get a hospital's model",
                 "./asyndgan evaluate --synthetic " + shown(synthetic.path()) + " --weights " + shown(folder.path())
                         + " \\"));
-        lines.add(row("", "  --data " + (isDemo ? "samples/nuclei/tissue" : "SITE") + " --out evaluation"));
+        lines.add(
+                row("", "  --data " + (isDemo ? "samples/nuclei/tissue" : "SITE" + labelMap()) + " --out evaluation"));
         lines.add(row("segment with it", "./asyndgan segment --weights evaluation --predict DIR --out masks"));
         lines.add(
                 isDemo
                         ? row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)")
                         : row("train nnU-Net", synthetic.nnUNet(synthetic.run())));
         return lines;
+    }
+
+    /** The run's label map, or a placeholder if it depends on the site. */
+    private String labelMap() {
+        LabelMapping mapping = LabelMapping.parse(folder.local().labelMap());
+        if (mapping.equals(LabelMapping.NONE)) {
+            return "";
+        }
+        return " --label-map " + (mapping.sites().isEmpty() ? mapping : "RULES_OF_THAT_SITE");
     }
 
     private List<String> dice() {

@@ -25,19 +25,10 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
     private static final int U_NET_METHOD = 6;
 
-    /** Fails with ADG-218 if a site has a reserved name, or ADG-622 if there are no training cases. */
+    /** Fails with  ADG-622 if there are no training cases. */
     public ExperimentSettings {
-        List<String> training =
-                data.trainingSites().stream().map(SiteFolder::name).toList();
-
-        if (training.isEmpty()) {
+        if (data.trainingSites().isEmpty()) {
             throw lacking(data, "train");
-        }
-
-        if (training.contains("all")) {
-            throw new CodedException(
-                    ErrorCode.SITE_NAME_INVALID,
-                    "Site all in " + data.root() + " uses a reserved name. Rename its folder.");
         }
     }
 

@@ -13,6 +13,7 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.WorkerCommands;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.unet.ModelFiles;
@@ -61,10 +62,11 @@ public final class ResultsCommand implements Callable<Integer> {
             List<UNetScore> scores = scores(RunFolder.existing(runs, recorded.run()));
             rows.add(row(recorded.run(), scores));
             losses.addAll(recorded.losses(median(scores, Kind.ASYNDGAN), median(scores, Kind.FINAL)));
-        }
-        try (Screen screen = Screen.open()) {
-            screen.result(new TextTable(HEADER, rows).markdown().lines().toList());
-            screen.result(losses);
+            // The next row may take hours.
+            try (Screen screen = Screen.open()) {
+                screen.result(new TextTable(HEADER, rows).markdown().lines().toList());
+                screen.result(losses);
+            }
         }
         return losses.isEmpty() ? 0 : 1;
     }
@@ -93,11 +95,12 @@ public final class ResultsCommand implements Callable<Integer> {
         if (Files.exists(folder.settings())) {
             line.add("--resume");
         }
-        return Files.exists(folder.report()) ? 0 : Asyndgan.commandLine().execute(line.toArray(String[]::new));
+        return Asyndgan.commandLine().execute(line.toArray(String[]::new));
     }
 
     private static List<UNetScore> scores(RunFolder folder) {
         LogFile.anywhere();
+        Engine.useThreads(folder.threads().orElse(1));
         try (Screen screen = Screen.open()) {
             RunFolder rounds = RoundsCommand.withRounds(folder);
             LocalData data = LocalData.of(folder);
