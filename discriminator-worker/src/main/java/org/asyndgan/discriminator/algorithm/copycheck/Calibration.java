@@ -30,6 +30,9 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /** The normal quantile of a one-sided 99 % bound. */
     private static final double Z = 2.326;
 
+    /** Chosen on the end slices of brains. It has no effect from 60 effective pixels on. */
+    private static final double MAX_CHANCE_DEVIATIONS = 6;
+
     /** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */
     static Calibration of(int patients, double... nearest) {
         double margin = MARGIN + SMALL_SITE_MARGIN / patients;
@@ -53,6 +56,15 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
      */
     double pauseThreshold() {
         return Math.max(MATCH, copyThreshold);
+    }
+
+    /**
+     * The correlation from which an image of a finished data set is a copy. Among its thousands of images, some match a
+     * nearly empty real one by chance, because the error of Fisher's z grows as 1 / √pixels.
+     */
+    double datasetThreshold(double effectivePixels) {
+        double byChance = Math.tanh(MAX_CHANCE_DEVIATIONS / Math.sqrt(effectivePixels));
+        return Math.min(CopyFinder.MAX_THRESHOLD, Math.max(copyThreshold, byChance));
     }
 
     /** The log-likelihood ratio of one patch, for a generator that matches at the rate √p against one that matches at p. */

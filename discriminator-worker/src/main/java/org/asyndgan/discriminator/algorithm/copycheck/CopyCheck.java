@@ -252,9 +252,9 @@ public final class CopyCheck {
             this.rows = rows;
         }
 
-        /** Whether a whole image is a copy by the stricter rule for finished data sets and for a denoiser's own check. */
+        /** Whether a whole image is a copy by the stricter rule for finished data sets. */
         public boolean hasWholeCopy() {
-            return rows.stream().flatMap(List::stream).anyMatch(finding -> finding.wholeCopy()
+            return rows.stream().flatMap(List::stream).anyMatch(finding -> finding.datasetCopy()
                     .isPresent());
         }
     }

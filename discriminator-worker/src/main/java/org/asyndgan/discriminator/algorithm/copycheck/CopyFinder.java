@@ -112,7 +112,7 @@ public final class CopyFinder {
     /** Returns the real image that a whole sample of the run's finished data set copies, if any. */
     public Optional<CopyAlarm> findCopy(TrainingSample sample) {
         return compare(onGrid(sample), NO_MASK).stream()
-                .flatMap(finding -> finding.wholeCopy().stream())
+                .flatMap(finding -> finding.datasetCopy().stream())
                 .findFirst();
     }
 
@@ -202,6 +202,17 @@ public final class CopyFinder {
 
         Optional<CopyAlarm> wholeCopy() {
             return copyFrom(calibration().copyThreshold());
+        }
+
+        Optional<CopyAlarm> datasetCopy() {
+            return matches.stream()
+                    .filter(match -> match.correlation() >= datasetThreshold(match))
+                    .max(Comparator.comparingDouble(Match::correlation))
+                    .map(match -> alarm(Kind.COPY, match, datasetThreshold(match)));
+        }
+
+        private double datasetThreshold(Match match) {
+            return calibration().datasetThreshold(match.effectivePixels());
         }
 
         Optional<CopyAlarm> copyFrom(double threshold) {

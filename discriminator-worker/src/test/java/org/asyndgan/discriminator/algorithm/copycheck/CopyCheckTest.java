@@ -254,6 +254,28 @@ class CopyCheckTest {
     }
 
     @Test
+    void tellsACopyOfANearlyEmptySliceFromChanceMatchesInALargeDataSet() {
+        List<TrainingSample> real = IntStream.range(0, 12)
+                .mapToObj(i -> i == 0 ? endSlice(0) : head(RUN, i, i))
+                .toList();
+        var search = CopyFinder.forDataset(RUN, TexturedSite.of(RUN, real).masks());
+
+        assertThat(IntStream.range(1, 1000)
+                        .filter(i -> search.findCopy(endSlice(i)).isPresent()))
+                .isEmpty();
+        assertThat(search.findCopy(endSlice(0)).map(CopyAlarm::image)).hasValue(0);
+    }
+
+    /** A square of 13 x 13 pixels with a random texture, on black. */
+    private static TrainingSample endSlice(int seed) {
+        double[] cells = new SplittableRandom(seed).doubles(16 * 16, -1, 1).toArray();
+        LabelMap mask =
+                LabelMap.generate(64, 64, 2, p -> Math.abs(p / 64 - 32) <= 6 && Math.abs(p % 64 - 32) <= 6 ? 1 : 0);
+        return new TrainingSample(
+                FloatTensor.generate(p -> mask.at(p) == 0 ? -1 : cells[p / 64 / 4 * 16 + p % 64 / 4], 1, 64, 64), mask);
+    }
+
+    @Test
     void reportsAPartialCopyInTheDataSetThatWouldNotPauseARun() {
         TrainingSample partial = head(RUN, 4, 4).withImage(resembling(4));
 
@@ -288,13 +310,14 @@ class CopyCheckTest {
     }
 
     @Test
-    void findsACopyAtASiteWithMoreImagesThanAreKept() {
-        int last = ImageIndex.KEPT_DETAILS;
-        TexturedSite large = TexturedSite.of(RUN, last + 1);
+    void findsEveryCopyAtASiteWithMoreImagesThanAreKept() {
+        TexturedSite large = TexturedSite.of(RUN, ImageIndex.KEPT_DETAILS + 1);
+        CopyCheck ofLarge = large.check(Mode.PAUSE);
 
-        Optional<CopyAlarm> alarm = large.check(Mode.PAUSE).check(large.batch(0, 0, shifted(large.real(last), 1, -3)));
-
-        assertThat(alarm.map(CopyAlarm::image)).hasValue(last);
+        for (int image = 0; image <= ImageIndex.KEPT_DETAILS; image++) {
+            Optional<CopyAlarm> alarm = ofLarge.restarted().check(large.batch(0, 0, large.real(image)));
+            assertThat(alarm.map(CopyAlarm::image)).hasValue(image);
+        }
     }
 
     @Test
