@@ -48,6 +48,9 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings)
                 isDemo
                         ? row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)")
                         : row("train nnU-Net", synthetic.nnUNet(synthetic.run())));
+        if (!isDemo && synthetic.run().image().sliceSpacing() > 0) {
+            lines.add(row("", "A 3-D network learns less, and should get -tr nnUNetTrainerNoMirroring."));
+        }
         return lines;
     }
 
