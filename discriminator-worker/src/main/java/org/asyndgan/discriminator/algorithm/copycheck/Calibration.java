@@ -30,8 +30,8 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /** The normal quantile of a one-sided 99 % bound. */
     private static final double Z = 2.326;
 
-    /** Chosen on the end slices of brains. It has no effect from 60 effective pixels on. */
-    private static final double MAX_CHANCE_DEVIATIONS = 6;
+    /** Chosen on the end slices of brains. It has no effect once a sixth of an image has content. */
+    private static final double MAX_CHANCE_DEVIATIONS = 20;
 
     /** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */
     static Calibration of(int patients, double... nearest) {
@@ -61,9 +61,11 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /**
      * The correlation from which an image of a finished data set is a copy. Among its thousands of images, some match a
      * nearly empty real one by chance, because the error of Fisher's z grows as 1 / √pixels.
+     *
+     * @param content of the real image; see {@link GreyGrid#content}
      */
-    double datasetThreshold(double effectivePixels) {
-        double byChance = Math.tanh(MAX_CHANCE_DEVIATIONS / Math.sqrt(effectivePixels));
+    double datasetThreshold(int content) {
+        double byChance = Math.tanh(MAX_CHANCE_DEVIATIONS / Math.sqrt(content));
         return Math.min(CopyFinder.MAX_THRESHOLD, Math.max(copyThreshold, byChance));
     }
 

@@ -212,7 +212,7 @@ public final class CopyFinder {
         }
 
         private double datasetThreshold(Match match) {
-            return calibration().datasetThreshold(match.effectivePixels());
+            return calibration().datasetThreshold(match.content());
         }
 
         Optional<CopyAlarm> copyFrom(double threshold) {

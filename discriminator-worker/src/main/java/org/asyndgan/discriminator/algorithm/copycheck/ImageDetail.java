@@ -135,12 +135,6 @@ final class ImageDetail {
         }
     }
 
-    /** The number of pixels over which the detail is spread: Kish's effective sample size of their energies. */
-    double effectivePixels() {
-        float[] energies = product(detail, detail);
-        return 1 / dot(energies, energies);
-    }
-
     /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and shifts of up to two pixels. */
     double correlation(List<GreyGrid> poses) {
         GreyGrid aligned = aligned(List.of(aligned(poses)));

@@ -341,9 +341,9 @@ final class ImageIndex {
      * @param image index among the site's training images
      * @param place the part of the view that was compared
      * @param correlation of the detail that the mask does not explain, in [0, 1]
-     * @param effectivePixels see {@link ImageDetail#effectivePixels}
+     * @param content of the real view; see {@link GreyGrid#content}
      */
-    record Match(String mask, int image, String patient, Crop place, double correlation, double effectivePixels) {}
+    record Match(String mask, int image, String patient, Crop place, double correlation, int content) {}
 
     /** One channel of the real image of a shared mask. An uncropped image has a single view. */
     private record View(String mask, int channel, int image, String patient, SketchMap sketches) {}
@@ -353,7 +353,7 @@ final class ImageIndex {
 
         Match match(View view, Crop place, List<GreyGrid> poses) {
             double correlation = content < MIN_CONTENT ? 0 : detail.correlation(poses);
-            return new Match(view.mask(), view.image(), view.patient(), place, correlation, detail.effectivePixels());
+            return new Match(view.mask(), view.image(), view.patient(), place, correlation, content);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.RUN;
 import static org.asyndgan.discriminator.algorithm.gradient.TexturedSite.head;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,12 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm.Kind;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.Mode;
 import org.asyndgan.discriminator.algorithm.gradient.TexturedSite;
+import org.asyndgan.discriminator.algorithm.gradient.TinySite;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
@@ -264,6 +270,20 @@ class CopyCheckTest {
                         .filter(i -> search.findCopy(endSlice(i)).isPresent()))
                 .isEmpty();
         assertThat(search.findCopy(endSlice(0)).map(CopyAlarm::image)).hasValue(0);
+    }
+
+    @Test
+    void doesNotTreatDarkPicturesAsNearlyEmpty() {
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("image.size", 64, "image.channels", List.of("R", "G", "B"), "image.labels", List.of(0, 255)));
+        SiteFolder folder = SiteFolder.open(Path.of("../samples/nuclei/fluorescence-a"));
+        SharedMasks masks = SharedMasks.of(
+                run, SiteDataset.load(folder, run.classTable(), run.dataset()), SimulatedSecret.of(1, TinySite.MERCY));
+        var search = CopyFinder.forDataset(run, masks);
+
+        assertThat(masks.ids()).allSatisfy(id -> assertThat(
+                        search.findCopy(masks.clearedSample(id)).map(CopyAlarm::threshold))
+                .hasValueSatisfying(threshold -> assertThat(threshold).isLessThan(0.7)));
     }
 
     /** A square of 13 x 13 pixels with a random texture, on black. */
