@@ -148,8 +148,8 @@ class GuidesIT {
         approve(next(hospitalGuide, "runs approve"));
         assertThat(generator.output()).contains("Finished step=12");
 
-        run(next(centreGuide, "dataset"));
         run(next(centreGuide, "segment "));
+        run(next(centreGuide, "dataset"));
         assertThat(folder.resolve("synthetic/README.md")).content().contains("2 sites");
         assertThat(folder.resolve("state/pilot/segmenter/report.html")).exists();
         send("synthetic", "/data/synthetic");
