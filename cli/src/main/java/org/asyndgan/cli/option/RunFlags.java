@@ -17,7 +17,6 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.unet.SampleAugmentation;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -77,7 +76,6 @@ public final class RunFlags {
             "segmentation.learningRate",
             "segmentation.augmentation");
 
-    private final RunSettings defaults;
     private final Map<String, Object> shownDefaults;
     private final Set<String> withoutFlag;
     private final Map<String, OptionSpec> options = new LinkedHashMap<>();
@@ -95,7 +93,6 @@ public final class RunFlags {
 
     /** Creates flags for all settings except the paths in {@code withoutFlag} and {@link #ONLY_IN_RUN_FILE}. */
     public RunFlags(RunSettings defaults, String... withoutFlag) {
-        this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
     }
@@ -117,18 +114,6 @@ public final class RunFlags {
     public static String flag(String path) {
         String words = path.replaceAll("\\.|(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
         return path.equals("name") ? "--run" : "--" + words;
-    }
-
-    /**
-     * Returns the command's defaults with the user's overrides applied.
-     *
-     * @throws IllegalArgumentException if a setting is invalid or the networks do not fit the images
-     */
-    public RunSettings settings() {
-        RunSettings run = defaults.with(given());
-        run.requireNetworksFit();
-        SampleAugmentation.parse(run.segmentation().augmentation());
-        return run;
     }
 
     /**

@@ -29,7 +29,7 @@ class RunFlagsTest {
                 .toArray(String[]::new));
 
         assertThat(flags.given()).containsOnlyKeys(defaults.keySet());
-        assertThat(flags.settings()).isEqualTo(RunSettings.DEFAULT);
+        assertThat(settings(flags)).isEqualTo(RunSettings.DEFAULT);
         assertThat(parse().given()).isEmpty();
     }
 
@@ -37,12 +37,8 @@ class RunFlagsTest {
     void flagsWinOverTheFileWhichWinsOverThePreset(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("run.json"), "{\"steps\": 7, \"generator\": {\"siteCode\": 1}}");
 
-        RunSettings run = parse(
-                        "--generator-site-code=2",
-                        "--generator-real-masks",
-                        "--run-file=" + file,
-                        "--preset=paper-nuclei")
-                .settings();
+        RunSettings run = settings(parse(
+                "--generator-site-code=2", "--generator-real-masks", "--run-file=" + file, "--preset=paper-nuclei"));
 
         assertThat(run.values())
                 .containsEntry("generator.siteCode", 2)
@@ -53,7 +49,7 @@ class RunFlagsTest {
 
     @Test
     void thePresetOfAnExperimentHasThePapersNetworks() {
-        RunSettings paper = parse("--preset=paper-brain").settings();
+        RunSettings paper = settings(parse("--preset=paper-brain"));
 
         assertThat(paper.generatorNetwork()).isEqualTo(GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 64, 9, 0.5));
         assertThat(paper.discriminatorNetwork()).isEqualTo(DiscriminatorKind.PATCH.architecture(2, 1, 64, 3));
@@ -69,16 +65,20 @@ class RunFlagsTest {
         RunFlags paper = parse("--preset=paper");
 
         assertThat(paper.given()).containsOnlyKeys("generator.kind");
-        assertThat(paper.settings().draftSteps()).isZero();
+        assertThat(settings(paper).draftSteps()).isZero();
     }
 
     @Test
     void refusesAnUnknownPresetAndAMissingFile() {
-        assertThatThrownBy(parse("--preset=papers")::settings)
+        assertThatThrownBy(parse("--preset=papers")::given)
                 .hasMessage(
                         "There is no preset 'papers'; choose one of quick, default, large, paper, paper-brain, paper-nuclei");
-        assertThatThrownBy(parse("--run-file=nowhere.json")::settings)
+        assertThatThrownBy(parse("--run-file=nowhere.json")::given)
                 .hasMessageStartingWith("--run-file nowhere.json cannot be read: ");
+    }
+
+    private static RunSettings settings(RunFlags flags) {
+        return RunSettings.DEFAULT.with(flags.given());
     }
 
     private static RunFlags parse(String... arguments) {

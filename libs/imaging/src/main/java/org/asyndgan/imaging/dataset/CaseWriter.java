@@ -3,6 +3,7 @@ package org.asyndgan.imaging.dataset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -106,9 +107,7 @@ public record CaseWriter(Path folder, String suffix) {
 
     private static int[] values(int count, IntUnaryOperator value) {
         int[] values = new int[count];
-        for (int p = 0; p < count; p++) {
-            values[p] = value.applyAsInt(p);
-        }
+        Arrays.setAll(values, value);
         return values;
     }
 
