@@ -51,8 +51,10 @@ import org.asyndgan.unet.UNetScore;
  */
 public final class LocalRun {
 
+    /** The exit code of a run that a signal has stopped. */
+    public static final int STOPPED = 130;
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final int STOPPED = 130;
     private static final long LONG_RUN_STEPS = 1000;
 
     private final RunFolder folder;

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.run.LocalRun;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -28,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "results",
         description = {
             "Trains on each data set of the README's table, and prints that table. This takes many hours, and resumes when it is repeated.",
-            "The exit code is 1 if a score is more than 0.03 below the recorded one. Give each version its own --runs, because finished runs are reused."
+            "The exit code is 1 if a run fails, or a score is more than 0.03 below the recorded one. Give each version its own --runs, because finished runs are reused."
         },
         footer = "  ./asyndgan results --data DATA --runs runs/release")
 public final class ResultsCommand implements Callable<Integer> {
@@ -38,10 +40,10 @@ public final class ResultsCommand implements Callable<Integer> {
 
     @Option(
             names = "--data",
-            required = true,
             paramLabel = "DIR",
-            description = "Folder with the data sets that docs/experiments.md lists.")
-    private Path data;
+            description =
+                    "Folder with the data sets that docs/experiments.md lists (${DEFAULT-VALUE}). The demo needs none.")
+    private Path data = Path.of("DATA");
 
     @Option(names = "--runs", required = true, paramLabel = "DIR", description = "Folder for the runs.")
     private Path runs;
@@ -53,22 +55,28 @@ public final class ResultsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<List<String>> rows = new ArrayList<>();
-        List<String> losses = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         for (RecordedResult recorded : names.stream().map(this::find).toList()) {
             int status = train(recorded);
-            if (status != 0) {
+            if (status == LocalRun.STOPPED) {
                 return status;
             }
-            List<UNetScore> scores = scores(RunFolder.existing(runs, recorded.run()));
-            rows.add(row(recorded.run(), scores));
-            losses.addAll(recorded.losses(median(scores, Kind.ASYNDGAN), median(scores, Kind.FINAL)));
+            if (status != 0) {
+                failures.add("Run " + recorded.run() + " has FAILED; its error is printed above.");
+            }
+            // A run with a copy alarm fails, but has finished.
+            if (Files.exists(folderOf(recorded).report())) {
+                List<UNetScore> scores = scores(recorded);
+                rows.add(row(recorded.run(), scores));
+                failures.addAll(recorded.losses(median(scores, Kind.ASYNDGAN), median(scores, Kind.FINAL)));
+            }
             // The next row may take hours.
             try (Screen screen = Screen.open()) {
                 screen.result(new TextTable(HEADER, rows).markdown().lines().toList());
-                screen.result(losses);
+                screen.result(failures);
             }
         }
-        return losses.isEmpty() ? 0 : 1;
+        return failures.isEmpty() ? 0 : 1;
     }
 
     private RecordedResult find(String name) {
@@ -77,31 +85,35 @@ public final class ResultsCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("--only " + name + " is unknown; choose from "
                         + RecordedResult.ALL.stream().map(RecordedResult::run).toList()));
-        if (!Files.isDirectory(data.resolve(recorded.folder()))) {
+        if (!recorded.isDemo() && !Files.isDirectory(data.resolve(recorded.folder()))) {
             throw new IllegalArgumentException("There is no folder " + data.resolve(recorded.folder())
                     + "; add that data set, or leave its row out with --only");
         }
         return recorded;
     }
 
+    private RunFolder folderOf(RecordedResult recorded) {
+        return new RunFolder(runs.resolve(recorded.run()));
+    }
+
     private int train(RecordedResult recorded) {
-        var folder = new RunFolder(runs.resolve(recorded.run()));
         List<String> line = new ArrayList<>(
-                recorded.folder().isEmpty()
-                        ? List.of("demo")
-                        : List.of("train", "--data=" + data.resolve(recorded.folder())));
+                recorded.isDemo() ? List.of("demo") : List.of("train", "--data=" + data.resolve(recorded.folder())));
         line.addAll(List.of("--run=" + recorded.run(), "--runs=" + runs, "--no-live"));
         line.addAll(recorded.flags());
-        if (Files.exists(folder.settings())) {
+        if (Files.exists(folderOf(recorded).settings())) {
             line.add("--resume");
         }
         return Asyndgan.commandLine().execute(line.toArray(String[]::new));
     }
 
-    private static List<UNetScore> scores(RunFolder folder) {
+    private List<UNetScore> scores(RecordedResult recorded) {
+        RunFolder folder = folderOf(recorded);
         LogFile.anywhere();
         Engine.useThreads(folder.threads().orElse(1));
-        try (Screen screen = Screen.open()) {
+        LockFile lock = RunFolder.lock(runs, recorded.run());
+        try (lock;
+                Screen screen = Screen.open()) {
             RunFolder rounds = RoundsCommand.withRounds(folder);
             LocalData data = LocalData.of(folder);
             List<UNetScore> scores =
