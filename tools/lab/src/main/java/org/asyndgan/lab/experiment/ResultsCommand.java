@@ -114,6 +114,7 @@ public final class ResultsCommand implements Callable<Integer> {
         LockFile lock = RunFolder.lock(runs, recorded.run());
         try (lock;
                 Screen screen = Screen.open()) {
+            screen.stage("The rounds at the sites");
             RunFolder rounds = RoundsCommand.withRounds(folder);
             LocalData data = LocalData.of(folder);
             List<UNetScore> scores =
