@@ -141,10 +141,13 @@ class ExperimentCommandTest {
     }
 
     @Test
-    void rejectsASiteNamedAll() throws IOException {
+    void keepsASiteNamedAllApartFromAllSites() throws IOException {
         Files.move(folder.resolve("data/north"), folder.resolve("data/all"));
 
-        assertThat(run(1, experiment())).contains("Site all", "ADG-218");
+        run(0, experimentOn("own-all,real-all", "--segmentation-steps=1", "--steps=2"));
+
+        assertThat(folder.resolve("out/unets/own-all-seed1.json")).isNotEmptyFile();
+        assertThat(folder.resolve("out/unets/real-all-seed1.json")).isNotEmptyFile();
     }
 
     @Test
