@@ -60,9 +60,10 @@ class AttackCommandIT {
         Files.delete(path.resolve("linkage.json"));
         markHeldOut(path.resolve("data"), 1);
 
-        assertThat(attack(1)).contains("(ADG-325)");
+        // North has no cases in the data set, so its held-out patient does not count for the masks.
+        assertThat(attack(1)).contains("Not measured", "(ADG-325)");
         assertThat(path.resolve("audit.json")).doesNotExist();
-        assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
+        assertThat(path.resolve("linkage.json")).hasContent("[ ]");
     }
 
     /** Replaces flat images, on which the site's check of its denoiser would compare nothing but resampled edges. */
