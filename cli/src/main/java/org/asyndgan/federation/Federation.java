@@ -38,6 +38,9 @@ import org.asyndgan.protocol.SiteId;
  */
 public final class Federation {
 
+    /** A registry that has just started can be too slow to answer its first requests in time. */
+    private static final int REGISTRY_ATTEMPTS = 6;
+
     private static final List<String> SERVERS = List.of(Kit.BROKER, Kit.REGISTRY_PROXY);
     private static final List<String> WORKERS = List.of(Kit.GENERATOR, Kit.SEGMENTER, Kit.LIVE);
 
@@ -158,7 +161,7 @@ public final class Federation {
                     .forEach(kit -> users.set(kit.user(), kit.password(), AccessRules.of(kit)));
         }
         try (TopicProvisioner topics = new TopicProvisioner(operator.broker());
-                SchemaRegistry registry = new SchemaRegistry(operator.registry())) {
+                SchemaRegistry registry = new SchemaRegistry(operator.registry(), REGISTRY_ATTEMPTS)) {
             topics.provision(List.of(Topics.runs(name), Topics.revoked(name)));
             registry.register();
         }

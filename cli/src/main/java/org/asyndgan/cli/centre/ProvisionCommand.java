@@ -10,7 +10,6 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.federation.Federation;
 import org.asyndgan.federation.FederationAddresses;
 import org.asyndgan.federation.Kit;
-import org.asyndgan.kafka.RegistrySettings;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.SiteId;
 import picocli.CommandLine.Command;
@@ -38,9 +37,6 @@ import picocli.CommandLine.Spec;
         })
 @MainOptions({"--out", "--sites", "--brokers", "--admin-brokers", "--registry", "--add-site", "--revoke", "--renew"})
 public final class ProvisionCommand implements Runnable {
-
-    /** The servers may just have started, and unlike a worker, this command does not retry. */
-    private static final Duration REGISTRY_TIMEOUT = Duration.ofMinutes(1);
 
     @Spec
     private CommandSpec spec;
@@ -120,9 +116,7 @@ public final class ProvisionCommand implements Runnable {
         }
         print("Connecting to " + addresses.adminBrokers() + ".");
         Kit operator = Kit.read(federation.kit("operator"));
-        var slowRegistry = new RegistrySettings(
-                operator.registry().url(), REGISTRY_TIMEOUT, operator.registry().client());
-        federation.provision(new LinkSettings(operator.federation(), operator.broker(), slowRegistry));
+        federation.provision(new LinkSettings(operator.federation(), operator.broker(), operator.registry()));
         print("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
     }
 

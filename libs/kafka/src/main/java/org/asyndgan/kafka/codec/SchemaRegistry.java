@@ -12,6 +12,7 @@ import io.confluent.kafka.serializers.KafkaAvroSerializer;
 import io.confluent.kafka.serializers.subject.RecordNameStrategy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.io.DecoderFactory;
@@ -46,6 +48,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private static final byte MAGIC = 0;
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
     private static final int CACHED_SCHEMAS = 1000;
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     private static final String COMPATIBILITY = "FULL_TRANSITIVE";
 
     /** The error code that Confluent's client reports when a response body is not JSON. */
@@ -74,17 +77,24 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     private final RegistrySettings settings;
+    private final int attempts;
     private final SchemaRegistryClient client;
     private final KafkaAvroSerializer serializer;
     private final Set<TopicKind> registered = ConcurrentHashMap.newKeySet();
 
-    /** Creates a client without connecting. */
+    /** Creates a client without connecting. It sends each request once, because a worker retries its whole task. */
     public SchemaRegistry(RegistrySettings settings) {
+        this(settings, 1);
+    }
+
+    /** Creates a client that sends each request up to {@code attempts} times while the registry is unreachable. */
+    public SchemaRegistry(RegistrySettings settings, int attempts) {
         Map<String, Object> properties = new HashMap<>(settings.client());
         int timeoutMillis = Math.toIntExact(settings.timeout().toMillis());
         properties.put("http.connect.timeout.ms", timeoutMillis);
         properties.put("http.read.timeout.ms", timeoutMillis);
         this.settings = settings;
+        this.attempts = attempts;
         this.client = new CachedSchemaRegistryClient(
                 Arrays.asList(settings.url().split(",")),
                 CACHED_SCHEMAS,
@@ -216,6 +226,19 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** Sends a request; returns empty if the registry responds with "not found". */
     private <T> Optional<T> ask(String action, Request<T> request) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return askOnce(action, request);
+            } catch (TransportException e) {
+                if (!e.isRetriable() || attempt >= attempts) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            }
+        }
+    }
+
+    private <T> Optional<T> askOnce(String action, Request<T> request) {
         try {
             return Optional.ofNullable(request.send());
         } catch (JsonProcessingException e) {

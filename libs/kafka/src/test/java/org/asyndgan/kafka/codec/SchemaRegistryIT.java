@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
@@ -199,6 +200,34 @@ class SchemaRegistryIT {
             assertThatThrownBy(() -> asking.write(MASKS, MASK)).hasMessageContainingAll(words, code);
         } finally {
             other.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, 1, 2,", "503, 2, 2, ADG-102", "403, 1, 1, ADG-109"})
+    void repeatsARequestOnlyWhileTheRegistryIsUnreachableAndAttemptsAreLeft(
+            int status, int failures, int expectedRequests, String code) throws IOException {
+        var requests = new AtomicInteger();
+        HttpServer starting = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        starting.createContext("/", exchange -> {
+            byte[] noSubjects = "[]".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(requests.incrementAndGet() > failures ? 200 : status, noSubjects.length);
+            exchange.getResponseBody().write(noSubjects);
+            exchange.close();
+        });
+        starting.start();
+        try (var asking = new SchemaRegistry(
+                RegistrySettings.plain(
+                        "http://127.0.0.1:" + starting.getAddress().getPort()),
+                2)) {
+            if (code == null) {
+                asking.requireAnswer();
+            } else {
+                assertThatThrownBy(asking::requireAnswer).hasMessageContaining(code);
+            }
+            assertThat(requests).hasValue(expectedRequests);
+        } finally {
+            starting.stop(0);
         }
     }
 
