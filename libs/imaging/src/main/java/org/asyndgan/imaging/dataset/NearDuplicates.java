@@ -64,7 +64,7 @@ final class NearDuplicates {
 
     private static List<CaseFiles> compared(List<CaseFiles> cases) {
         var search = new NearDuplicates(read(cases));
-        Progress.forEach("pictures compared", search.pictures, picture -> Augmentation.DIHEDRAL
+        Progress.forEach("images compared", search.pictures, picture -> Augmentation.DIHEDRAL
                 .symmetries()
                 .forEach(symmetry -> search.joinWithNearest(picture.transformed(symmetry))));
         return cases.stream()
@@ -75,7 +75,7 @@ final class NearDuplicates {
     private static synchronized List<Picture> read(List<CaseFiles> cases) {
         SKETCHES.forgetDeleted();
         List<Picture> pictures = new ArrayList<>();
-        Progress.forEach("pictures read", cases, files -> {
+        Progress.forEach("images read", cases, files -> {
             try {
                 if (!files.scan().isVolume()) {
                     for (Path channel : files.scan().files().values()) {
