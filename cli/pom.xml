@@ -9,7 +9,7 @@
   <description>The asyndgan command: runs the whole pipeline on one machine, a single worker or the live page, and sets up federations</description>
 
   <properties>
-    <forkCount>${tools.forks}</forkCount>
+    <forkCount>${tests.forks}</forkCount>
     <dist.name>asyndgan-${project.version}</dist.name>
     <dist.folder>${project.build.directory}/dist/${dist.name}</dist.folder>
   </properties>

@@ -8,6 +8,12 @@
   <name>AsynDGAN discriminator-worker</name>
   <description>One site, a Micronaut application</description>
 
+  <properties>
+    <!-- These tests spend most of their time in a few loops over pixels, for which the C2 compiler pays off. -->
+    <tests.compiler>-XX:Tier4InvocationThreshold=500000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=4000000</tests.compiler>
+    <forkCount>${tests.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>unet</artifactId></dependency>

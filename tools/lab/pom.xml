@@ -9,7 +9,7 @@
   <description>The paper's experiments, benchmarks, the soak test and simulations of whole federations; not part of the distribution</description>
 
   <properties>
-    <forkCount>${tools.forks}</forkCount>
+    <forkCount>${tests.forks}</forkCount>
     <!-- libtorch's JavaCPP version, which does not change ND4J's results. -->
     <javacpp.version>1.5.13</javacpp.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
