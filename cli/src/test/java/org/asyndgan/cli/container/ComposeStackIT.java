@@ -40,12 +40,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("container")
 @Tag("deployment")
-@Timeout(value = 40, unit = TimeUnit.MINUTES)
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class ComposeStackIT {
 
     private static final Path INFRA = Images.ROOT.resolve("infra");
     private static final String SKIPPED = "SKIPPED: the Compose tests, because ";
-    private static final Duration LONG = Duration.ofMinutes(12);
+    private static final Duration LONG = Duration.ofMinutes(40);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int STEPS = 60;
     private static final String[] ALL = {

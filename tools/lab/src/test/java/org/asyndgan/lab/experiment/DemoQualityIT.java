@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.cli.local.DemoCommand;
 import org.asyndgan.cli.plan.RunFolder;
@@ -19,10 +20,12 @@ import org.asyndgan.unet.TestSet;
 import org.asyndgan.unet.TrainingSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the demo's GAN and U-Net with the demo's settings, but without Kafka, copy checks and baselines. */
 @Tag("long")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class DemoQualityIT {
 
     /** The demo prints about 0.85. Another processor rounds differently, which acts like another seed. */
