@@ -202,12 +202,13 @@ class LauncherScriptTest {
     @Test
     void startsAWorkerWithTheUsersCollector() {
         RunFolder folder = RunFolder.create(clone, "first");
-        var launcher = new Launcher(folder, List.of("-XX:+UseG1GC", "-Xlog:gc", "-version"));
+        // Java chooses this collector on no machine by itself.
+        var launcher = new Launcher(folder, List.of("-XX:+UseParallelGC", "-Xlog:gc", "--dry-run"));
 
         WorkerProcess worker = launcher.start("site", List.of("site"));
         ProcessHandle.of(worker.pid()).ifPresent(process -> process.onExit().join());
 
-        assertThat(folder.log("site")).content().contains("Using G1");
+        assertThat(folder.log("site")).content().contains("Using Parallel");
     }
 
     /** The first line that {@code ./asyndgan --version} prints on such a machine. */
