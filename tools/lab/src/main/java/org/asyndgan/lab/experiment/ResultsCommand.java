@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "results",
         description = {
             "Trains on each data set of the README's table, and prints that table. This takes many hours, and resumes when it is repeated.",
-            "The exit code is 1 if a run fails, or a score is more than 0.03 below the recorded one. Give each version its own --runs, because finished runs are reused."
+            "The exit code is 1 if a run fails, or if the Dice of its synthetic images or of its final model is more than 0.03 below the recorded one."
         },
         footer = "  ./asyndgan results --data DATA --runs runs/release")
 public final class ResultsCommand implements Callable<Integer> {
@@ -45,7 +45,11 @@ public final class ResultsCommand implements Callable<Integer> {
                     "Folder with the data sets that docs/experiments.md lists (${DEFAULT-VALUE}). The demo needs none.")
     private Path data = Path.of("DATA");
 
-    @Option(names = "--runs", required = true, paramLabel = "DIR", description = "Folder for the runs.")
+    @Option(
+            names = "--runs",
+            required = true,
+            paramLabel = "DIR",
+            description = "Folder for the runs. Each build needs its own.")
     private Path runs;
 
     @Option(names = "--only", paramLabel = "RUN", split = ",", description = "Only these rows, such as demo,glioma.")
@@ -56,7 +60,9 @@ public final class ResultsCommand implements Callable<Integer> {
     public Integer call() {
         List<List<String>> rows = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (RecordedResult recorded : names.stream().map(this::find).toList()) {
+        List<RecordedResult> chosen = names.stream().map(this::find).toList();
+        BuildStamp.ofClassPath().claim(runs);
+        for (RecordedResult recorded : chosen) {
             int status = train(recorded);
             if (status == LocalRun.STOPPED) {
                 return status;
@@ -114,15 +120,13 @@ public final class ResultsCommand implements Callable<Integer> {
         LockFile lock = RunFolder.lock(runs, recorded.run());
         try (lock;
                 Screen screen = Screen.open()) {
-            screen.stage("The rounds at the sites");
-            RunFolder rounds = RoundsCommand.withRounds(folder);
             LocalData data = LocalData.of(folder);
             List<UNetScore> scores =
-                    RoundsCommand.withAlternatives(rounds.stateOf(WorkerCommands.SEGMENTER), folder, data, screen);
+                    RoundsCommand.withAlternatives(folder.stateOf(WorkerCommands.SEGMENTER), folder, data, screen);
             Comparison comparison = data.baselines(folder.run(), folder.path().resolve("baselines"));
             for (TrainingSet own : TrainingSet.of(Kind.OWN, data.siteNames())) {
                 screen.stage("U-Net on " + own.name());
-                Path file = ModelFiles.ofSite(rounds.state(), rounds.run().name(), own.owner())
+                Path file = ModelFiles.ofSite(folder.state(), recorded.run(), own.owner())
                         .resolve(ModelFiles.OWN);
                 scores.add(
                         comparison.scoreOwn(own, file).orElseGet(() -> comparison.score(own, List.of(), step -> {})));

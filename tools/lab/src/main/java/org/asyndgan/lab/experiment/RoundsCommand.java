@@ -93,7 +93,7 @@ public final class RoundsCommand implements Runnable {
     }
 
     /** Returns the run if it has a final model, and otherwise one that repeats its rounds. */
-    static RunFolder withRounds(RunFolder folder) {
+    private static RunFolder withRounds(RunFolder folder) {
         return Files.exists(folder.path().resolve(ModelFiles.FINAL))
                 ? folder
                 : RepeatedRounds.run(
