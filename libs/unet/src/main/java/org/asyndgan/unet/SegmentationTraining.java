@@ -269,7 +269,7 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** The step whose weights were selected at the end of training. */
-    public long chosenStep() {
+    long chosenStep() {
         return bestStep;
     }
 

@@ -43,19 +43,26 @@ public final class TiledPrediction {
                 classes = found.dim(1);
                 sums = new float[classes * height * width];
             }
-            for (int i = 0; i < found.size(); i++) {
-                double weight = weight(i / side % side) * weight(i % side);
-                sums[window.source(i, height, width)] += (float) (weight * found.at(i));
+            for (int row = 0; row < classes * side; row++) {
+                int first = window.source(row * side, height, width);
+                double down = weight(row % side);
+                for (int x = 0; x < side; x++) {
+                    sums[first + x] += (float) (down * weight(x) * found.at(row * side + x));
+                }
             }
             progress.accept(++done / windows.size());
         }
         int plane = height * width;
         float[] totals = new float[plane];
-        for (int i = 0; i < sums.length; i++) {
-            totals[i % plane] += sums[i];
+        for (int k = 0; k < classes; k++) {
+            for (int p = 0; p < plane; p++) {
+                totals[p] += sums[k * plane + p];
+            }
         }
-        for (int i = 0; i < sums.length; i++) {
-            sums[i] /= totals[i % plane];
+        for (int k = 0; k < classes; k++) {
+            for (int p = 0; p < plane; p++) {
+                sums[k * plane + p] /= totals[p];
+            }
         }
         return FloatTensor.adopt(sums, classes, height, width);
     }

@@ -36,6 +36,10 @@ final class GreyGrid {
     static float[] resampled(FloatTensor image, int firstChannel, int channels, int side) {
         int size = image.dim(1);
         float[] pixels = new float[side * side];
+        if (size == side && channels == 1) {
+            image.copyTo(firstChannel * pixels.length, pixels, 0, pixels.length);
+            return pixels;
+        }
         float[] row = new float[size];
         float[] sums = new float[size];
         for (int y = 0; y < side; y++) {
@@ -162,26 +166,50 @@ final class GreyGrid {
 
     /** Applies a box filter to a square, row-major image with replicated edges. */
     static float[] blurred(float[] pixels, int side, int radius) {
-        return transposedRowMeans(transposedRowMeans(pixels, side, radius), side, radius);
+        return columnMeans(rowMeans(pixels, side, radius), side, radius);
     }
 
-    private static float[] transposedRowMeans(float[] pixels, int side, int radius) {
+    private static float[] rowMeans(float[] pixels, int side, int radius) {
         float[] means = new float[pixels.length];
-        float share = 1f / (2 * radius + 1);
-        // All rows advance together, so that no addition waits for the previous one.
-        float[] sums = new float[side];
-        for (int x = -radius; x <= radius; x++) {
-            for (int y = 0; y < side; y++) {
-                sums[y] += pixels[y * side + Math.max(0, x)];
+        int window = 2 * radius + 1;
+        float share = 1f / window;
+        float[] row = new float[side + window];
+        for (int first = 0; first < pixels.length; first += side) {
+            Arrays.fill(row, 0, radius, pixels[first]);
+            System.arraycopy(pixels, first, row, radius, side);
+            Arrays.fill(row, radius + side, row.length, pixels[first + side - 1]);
+            float sum = 0;
+            for (int x = 0; x < window; x++) {
+                sum += row[x];
+            }
+            for (int x = 0; x < side; x++) {
+                means[first + x] = sum * share;
+                sum += row[x + window] - row[x];
             }
         }
-        for (int x = 0; x < side; x++) {
-            int entering = Math.min(side - 1, x + radius + 1);
-            int leaving = Math.max(0, x - radius);
-            for (int y = 0; y < side; y++) {
-                means[x * side + y] = sums[y] * share;
-                sums[y] += pixels[y * side + entering] - pixels[y * side + leaving];
+        return means;
+    }
+
+    /** Copies whole rows, because the JIT compiler vectorises a loop only if all its arrays have the same index. */
+    private static float[] columnMeans(float[] pixels, int side, int radius) {
+        float[] means = new float[pixels.length];
+        float share = 1f / (2 * radius + 1);
+        float[] sums = new float[side];
+        float[] entering = new float[side];
+        float[] leaving = new float[side];
+        float[] row = new float[side];
+        for (int y = -radius; y <= radius; y++) {
+            System.arraycopy(pixels, Math.max(0, y) * side, entering, 0, side);
+            add(entering, sums);
+        }
+        for (int y = 0; y < side; y++) {
+            System.arraycopy(pixels, Math.min(side - 1, y + radius + 1) * side, entering, 0, side);
+            System.arraycopy(pixels, Math.max(0, y - radius) * side, leaving, 0, side);
+            for (int x = 0; x < side; x++) {
+                row[x] = sums[x] * share;
+                sums[x] += entering[x] - leaving[x];
             }
+            System.arraycopy(row, 0, means, y * side, side);
         }
         return means;
     }

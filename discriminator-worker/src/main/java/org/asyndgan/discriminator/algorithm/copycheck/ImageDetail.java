@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.LabelMap;
 
 /**
  * The detail of a real image that its mask does not explain, for correlation with other images. Immutable.
@@ -32,10 +31,8 @@ final class ImageDetail {
     /** Border pixels are grouped by how many of their 8 neighbours are in other classes, the rest by depth. */
     private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
 
-    /** The region of the pixels that are left out. It follows those of the classes. */
-    private static final short STRONG_EDGE = 2 * (LabelMap.MAX_CLASSES + 1) * REGIONS_PER_BORDER;
-
-    private static final int MAX_REGIONS = STRONG_EDGE + 1;
+    /** The region of the pixels that are left out. Those of the classes follow it. */
+    private static final short STRONG_EDGE = 0;
 
     /** Detail whose root mean square is below this value (a tenth of a grey level) is rounding noise. Faint images have a lower limit. */
     private static final double MIN_DETAIL = 0.1 / 127.5;
@@ -47,6 +44,7 @@ final class ImageDetail {
     private static final double EDGE_ENERGY = 2.5;
 
     private final short[] regions;
+    private final int regionCount;
     private final double minEnergy;
 
     /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
@@ -76,6 +74,8 @@ final class ImageDetail {
         int[] onGrid = new int[SIDE * SIDE];
         Arrays.setAll(onGrid, p -> classes[centre(p / SIDE, size) * size + centre(p % SIDE, size)]);
         regions = regions(onGrid, SIDE);
+        // The unknown pixels are one more class.
+        regionCount = 1 + 2 * (real.labels().classes() + 1) * REGIONS_PER_BORDER;
         float[] pixels = GreyGrid.resampled(real.image(), firstChannel, channels, SIDE);
         DoubleSummaryStatistics range =
                 IntStream.range(0, pixels.length).mapToDouble(p -> pixels[p]).summaryStatistics();
@@ -183,12 +183,12 @@ final class ImageDetail {
     }
 
     /** Replaces each pixel by the mean of its region. */
-    private static float[] regionMeans(float[] pixels, short[] regions) {
-        double[] sums = new double[MAX_REGIONS];
-        int[] sizes = new int[MAX_REGIONS];
+    private float[] regionMeans(float[] pixels, short[] regionOf) {
+        double[] sums = new double[regionCount];
+        int[] sizes = new int[regionCount];
         for (int p = 0; p < pixels.length; p++) {
-            sums[regions[p]] += pixels[p];
-            sizes[regions[p]]++;
+            sums[regionOf[p]] += pixels[p];
+            sizes[regionOf[p]]++;
         }
         for (int region = 0; region < sums.length; region++) {
             if (sizes[region] > 0) {
@@ -197,7 +197,7 @@ final class ImageDetail {
         }
         float[] means = new float[pixels.length];
         for (int p = 0; p < pixels.length; p++) {
-            means[p] = (float) sums[regions[p]];
+            means[p] = (float) sums[regionOf[p]];
         }
         return means;
     }
@@ -275,7 +275,7 @@ final class ImageDetail {
         short[] regions = new short[classes.length];
         for (int p = 0; p < regions.length; p++) {
             int position = depth[p] == 0 ? foreign[p] - 1 : 8 + depth[p];
-            regions[p] = (short) ((2 * classes[p] + facesHigher[p]) * REGIONS_PER_BORDER + position);
+            regions[p] = (short) (1 + (2 * classes[p] + facesHigher[p]) * REGIONS_PER_BORDER + position);
         }
         return regions;
     }

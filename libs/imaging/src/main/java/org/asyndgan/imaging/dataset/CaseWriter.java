@@ -3,7 +3,6 @@ package org.asyndgan.imaging.dataset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,19 +37,24 @@ public record CaseWriter(Path folder, String suffix) {
 
     /** Writes an 8-bit picture from [C, H, W] in [-1, 1]: RGB in one file, and otherwise one file per channel. */
     public void picture(String name, FloatTensor image, LabelMap labels, boolean isRgb) {
-        picture(name, image, values(labels.size(), labels::at), isRgb);
+        Path label = newLabel(name, PNG);
+        writeChannels(name, image, isRgb);
+        PngFile.write(label, labels.toArray(), 1, labels.height(), labels.width());
     }
 
     /** Writes a picture with these label values, row by row. */
     void picture(String name, FloatTensor image, int[] labels, boolean isRgb) {
         Path label = newLabel(name, PNG);
+        writeChannels(name, image, isRgb);
+        PngFile.write(label, labels, 1, image.dim(1), image.dim(2));
+    }
+
+    private void writeChannels(String name, FloatTensor image, boolean isRgb) {
         int bands = isRgb ? 3 : 1;
         for (int c = 0; c < image.dim(0); c += bands) {
             byte[] pixels = EightBit.encode(image.rows(c, c + bands));
-            int[] values = values(pixels.length, p -> Byte.toUnsignedInt(pixels[p]));
-            PngFile.write(image(name, c, PNG), values, bands, image.dim(1), image.dim(2), false);
+            PngFile.write(image(name, c, PNG), pixels, bands, image.dim(1), image.dim(2));
         }
-        PngFile.write(label, labels, 1, image.dim(1), image.dim(2));
     }
 
     /**
@@ -103,12 +107,6 @@ public record CaseWriter(Path folder, String suffix) {
 
     private static String flat(String name) {
         return name.replace('/', '_');
-    }
-
-    private static int[] values(int count, IntUnaryOperator value) {
-        int[] values = new int[count];
-        Arrays.setAll(values, value);
-        return values;
     }
 
     private Path newLabel(String name, String ending) {

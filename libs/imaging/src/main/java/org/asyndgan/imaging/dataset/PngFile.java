@@ -5,6 +5,7 @@ import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
 import java.awt.image.ComponentColorModel;
 import java.awt.image.DataBuffer;
+import java.awt.image.DataBufferByte;
 import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 import java.awt.image.WritableRaster;
@@ -42,21 +43,27 @@ public final class PngFile {
         write(file, values, channels, height, width, isWide);
     }
 
-    public static void write(Path file, int[] values, int channels, int height, int width, boolean isWide) {
+    private static void write(Path file, int[] values, int channels, int height, int width, boolean isWide) {
         int type = isWide ? DataBuffer.TYPE_USHORT : DataBuffer.TYPE_BYTE;
         WritableRaster raster = Raster.createInterleavedRaster(type, width, height, channels, new Point(0, 0));
         int plane = height * width;
         for (int c = 0; c < channels; c++) {
-            raster.setSamples(
-                    0,
-                    0,
-                    width,
-                    height,
-                    c,
-                    channels == 1 ? values : Arrays.copyOfRange(values, c * plane, (c + 1) * plane));
+            raster.setSamples(0, 0, width, height, c, Arrays.copyOfRange(values, c * plane, (c + 1) * plane));
         }
-        ColorSpace space = ColorSpace.getInstance(channels == 3 ? ColorSpace.CS_sRGB : ColorSpace.CS_GRAY);
-        var model = new ComponentColorModel(space, false, false, ComponentColorModel.OPAQUE, type);
+        write(file, raster);
+    }
+
+    /** Writes unsigned bytes [C, H, W] with 8 bits per sample, where C is 1 for grey and 3 for colour. */
+    static void write(Path file, byte[] values, int channels, int height, int width) {
+        int plane = height * width;
+        int[] offsets = IntStream.range(0, channels).map(c -> c * plane).toArray();
+        var buffer = new DataBufferByte(values, values.length);
+        write(file, Raster.createBandedRaster(buffer, width, height, width, new int[channels], offsets, null));
+    }
+
+    private static void write(Path file, WritableRaster raster) {
+        ColorSpace space = ColorSpace.getInstance(raster.getNumBands() == 3 ? ColorSpace.CS_sRGB : ColorSpace.CS_GRAY);
+        var model = new ComponentColorModel(space, false, false, ComponentColorModel.OPAQUE, raster.getTransferType());
         write(file, new BufferedImage(model, raster, false, null));
     }
 

@@ -140,8 +140,10 @@ public final class Scan {
                     "has one file per channel, so all must be grey and of one size, but " + file + " is " + image);
         }
         IntensityWindow window = IntensityWindow.of(image);
-        IntSummaryStatistics range =
-                IntStream.range(0, image.size()).map(image::at).summaryStatistics();
+        int[] histogram = image.histogram();
+        IntSummaryStatistics range = IntStream.range(0, histogram.length)
+                .filter(value -> histogram[value] > 0)
+                .summaryStatistics();
         for (int c = 0; c < image.channels(); c++) {
             int first = c * height() * width();
             channels.put(
