@@ -56,9 +56,14 @@ public final class PngFile {
     /** Writes unsigned bytes [C, H, W] with 8 bits per sample, where C is 1 for grey and 3 for colour. */
     static void write(Path file, byte[] values, int channels, int height, int width) {
         int plane = height * width;
-        int[] offsets = IntStream.range(0, channels).map(c -> c * plane).toArray();
-        var buffer = new DataBufferByte(values, values.length);
-        write(file, Raster.createBandedRaster(buffer, width, height, width, new int[channels], offsets, null));
+        WritableRaster raster = Raster.createInterleavedRaster(DataBuffer.TYPE_BYTE, width, height, channels, null);
+        byte[] interleaved = ((DataBufferByte) raster.getDataBuffer()).getData();
+        for (int c = 0; c < channels; c++) {
+            for (int p = 0; p < plane; p++) {
+                interleaved[p * channels + c] = values[c * plane + p];
+            }
+        }
+        write(file, raster);
     }
 
     private static void write(Path file, WritableRaster raster) {
