@@ -58,7 +58,8 @@ record BuildStamp(String hash) {
                 throw new CodedException(
                         ErrorCode.RUN_EXISTS,
                         "The runs in " + runs + " were not started by `results` with this build, so their scores"
-                                + " would say nothing about it. Choose a new folder with --runs.");
+                                + " would say nothing about it. Choose a new folder with --runs, or check out the"
+                                + " sources that started them.");
             }
         } catch (IOException e) {
             throw new CodedException(

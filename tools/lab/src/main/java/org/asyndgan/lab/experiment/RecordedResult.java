@@ -37,6 +37,9 @@ record RecordedResult(String run, String folder, List<String> flags, double ofSy
     }
 
     private Optional<String> loss(String what, double dice, double recorded) {
+        if (Double.isNaN(dice)) {
+            return Optional.of("In run " + run + ", the Dice of " + what + " is MISSING.");
+        }
         return dice >= recorded - TOLERANCE
                 ? Optional.empty()
                 : Optional.of("In run " + run + ", the Dice of " + what + " has FALLEN from " + recorded + " to "
