@@ -136,8 +136,7 @@ services:
       - --segmentation-rounds=${ROUNDS:-5}
       - --image-channels=R,G,B
       # A small draft and data set, as in the demo.
-      - --draft-width=16
-      - --draft-site-steps=${SITE_STEPS:-150}
+      - --draft-site-steps=${SITE_STEPS:-60}
       - --draft-unchecked=${UNCHECKED:-false}
       - --generator-samples=${SAMPLES:-300}
       # Sites on one machine are equally fast. Omit this flag for remote sites.

@@ -1,7 +1,7 @@
 """Computes ../resources/golden/denoiser.safetensors with PyTorch: the denoiser, its training and its sampler.
 
 Run from anywhere: python3 denoiser.py. Initial weights and inputs come from golden.uniform. Of each gradient and
-weight tensor, only every 23rd element is stored.
+weight tensor, only every 211th element is stored.
 """
 import os
 
@@ -12,11 +12,11 @@ from torch import nn
 import safetensors_file
 from golden import TARGET, uniform
 
-CHANNELS, CLASSES, STYLES, WIDTH = 2, 3, 2, 4
+CHANNELS, CLASSES, STYLES, WIDTH = 3, 3, 2, 32
 SHAPE = (2, CHANNELS, 16, 32)
 STEPS = 5
 ROUNDS = 4
-STRIDE = 23
+STRIDE = 211
 
 
 class Block(nn.Module):
@@ -51,19 +51,22 @@ class Denoiser(nn.Module):
 
     def forward(self, x, sigma, masks, context, styles, means):
         batch, _, height, width = x.shape
+        channels = torch.arange(CHANNELS)
+        cosines = (torch.pi * (channels[:, None] + 0.5) * channels / CHANNELS).cos() * torch.where(channels > 0, 2 ** 0.5, 1)
+        sigma = sigma / CHANNELS ** 0.5
         angles = sigma.log().view(-1, 1) * torch.arange(1, 9) / 6
         embedding = F.silu(self.level(torch.cat([angles.sin(), angles.cos()], 1)))
         embedding = embedding + self.style(F.one_hot(styles, STYLES).float())
         free = 1 - masks[:, :1]
-        residual = x - means
+        residual = torch.einsum("kc,bchw->bkhw", cosines.inverse(), x - means)
         features = torch.cat([free * residual / (sigma ** 2 + 0.04).sqrt(), 1 - free, free], 1)
         columns = torch.linspace(-1, 1, width).expand(batch, 1, height, width)
         rows = torch.linspace(-1, 1, height)[:, None].expand(batch, 1, height, width)
-        hidden = self.unet(torch.cat([features, 2 * masks[:, 2:], columns, rows, 2 * context], 1), embedding)
+        hidden, embedding = self.unet(torch.cat([features, 2 * masks[:, 2:], columns, rows, 2 * context], 1), embedding)
         mixed = torch.einsum("boi,bihw->bohw", self.mix(embedding).view(batch, 2 * CHANNELS, -1), features)
         clean, trust = (F.pixel_shuffle(self.head(hidden), 2) + 0.3 * mixed).chunk(2, 1)
         trust = (trust + 1.5 * (0.06 / sigma).log()).sigmoid()
-        return means + free * torch.lerp(0.2 * clean, residual, trust)
+        return means + free * torch.einsum("ck,bkhw->bchw", cosines, torch.lerp(0.2 * clean, residual, trust))
 
     def unet(self, x, embedding):
         x = self.encoder[0](self.stem(x), embedding)
@@ -74,7 +77,7 @@ class Denoiser(nn.Module):
         embedding = embedding + 0.5 * self.context(x.mean((2, 3))).tanh()
         for up, block in zip(self.up[::-1], self.decoder[::-1]):
             x = block(skips.pop() + F.interpolate(up(x), scale_factor=2), embedding)
-        return x
+        return x, embedding
 
 
 def orthogonalize(x):
@@ -109,7 +112,8 @@ def train(network, loss):
             for name, velocity in momentum.items():
                 gradient = weights[name].grad
                 direction = gradient.lerp(velocity.lerp_(gradient, 0.1), 0.9)
-                weights[name] -= 0.015 * schedule * orthogonalize(direction.flatten(1)).view_as(direction)
+                weights[name] *= 1 - 0.03 * 0.01 * schedule
+                weights[name] -= 0.01 * schedule * orthogonalize(direction.flatten(1)).view_as(direction)
             for name, weight in weights.items():
                 average[name].lerp_(weight, max(0.02, 1 / (1 + step / 8)))
     results.update({"change." + name: weights[name].detach() - initial[name] for name in weights})
@@ -141,10 +145,10 @@ def main():
     network = Denoiser()
     with torch.no_grad():
         for stream, (_, weight) in enumerate(sorted(network.named_parameters())):
-            weight.copy_(0.15 * uniform(1, stream, *weight.shape))
+            weight.copy_(0.06 * uniform(1, stream, *weight.shape))
     classes = ((uniform(2, 0, SHAPE[0], *SHAPE[2:]) + 1) ** 2 * 0.75).floor().long()
     masks = F.one_hot(classes, CLASSES).permute(0, 3, 1, 2).float()
-    means = torch.einsum("bkhw,kc->bchw", masks, torch.tensor([[-1, -1], [0.3, -0.2], [0.3, -0.2]]))
+    means = torch.einsum("bkhw,kc->bchw", masks, torch.tensor([[-1, -1, -1], [0.3, -0.2, 0.1], [0.3, -0.2, 0.1]]))
     clean = uniform(2, 1, *SHAPE)
     sigma = torch.tensor([0.08, 1.5]).view(-1, 1, 1, 1)
     noisy = clean + sigma * uniform(2, 2, *SHAPE)

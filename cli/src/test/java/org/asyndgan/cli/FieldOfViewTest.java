@@ -63,8 +63,6 @@ class FieldOfViewTest {
             16,
             "draft.unchecked",
             true,
-            "draft.width",
-            4,
             "discriminator.width",
             4,
             "generator.width",
@@ -176,9 +174,7 @@ class FieldOfViewTest {
     void aUsersVolumeKeepsItsNameVoxelsAndPosition() throws IOException {
         writeVolumes();
         // Only a trained draft shows where the labels are.
-        train(
-                settings(Map.of("steps", 61, "draft.steps", 60, "draft.siteSteps", 100, "draft.width", 16)),
-                masks -> masks);
+        train(settings(Map.of("steps", 61, "draft.steps", 60, "draft.siteSteps", 100)), masks -> masks);
         // 20 x 40 x 8 mm, which is longer than the run's 32 mm.
         TestVolume mask =
                 TestVolume.of(List.of(20, 40, 8), List.of(1, 1, 1), (x, y, z) -> x > 11 && y < 14 && y > 3 ? 1 : 0);

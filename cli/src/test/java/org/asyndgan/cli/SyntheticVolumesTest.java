@@ -109,8 +109,6 @@ class SyntheticVolumesTest {
                 "SYNC",
                 "draft.size",
                 16,
-                "draft.width",
-                4,
                 "discriminator.width",
                 4,
                 "generator.width",
@@ -314,8 +312,7 @@ class SyntheticVolumesTest {
                 .write(folder.resolve("own/a.nrrd"));
 
         // Only a trained draft shows where the labels are.
-        RunSettings longer =
-                run.with(Map.of("steps", 81, "draft.steps", 80, "draft.siteSteps", 150, "draft.width", 16));
+        RunSettings longer = run.with(Map.of("steps", 81, "draft.steps", 80, "draft.siteSteps", 150));
         Path trained = folder.resolve(GeneratorFile.NAME);
         train(longer, sites.get(0), sites.get(1), trained);
         Path out = folder.resolve("mine");

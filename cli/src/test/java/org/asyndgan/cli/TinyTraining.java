@@ -64,7 +64,6 @@ public record TinyTraining(Path folder) {
             "--steps=10",
             "--batch-size=2",
             "--run-file=" + folder.resolve("small-draft.json"),
-            "--draft-width=4",
             "--draft-unchecked",
             "--draft-site-steps=3",
             "--generator-width=4",

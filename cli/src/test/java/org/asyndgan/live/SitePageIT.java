@@ -60,7 +60,7 @@ class SitePageIT {
     private static final int SIDE = 64;
     private static final RunSettings RUN = RunSettings.DEFAULT
             .with(Map.of("name", "nuclei", "batchSize", 2, "discriminator.width", 4))
-            .with(Map.of("draft.size", 32, "draft.unchecked", true, "draft.width", 4, "draft.siteSteps", 2));
+            .with(Map.of("draft.size", 32, "draft.unchecked", true, "draft.siteSteps", 2));
 
     private final TreeMap<Long, ParticipationState> presented = new TreeMap<>();
     private final List<String> masks = new ArrayList<>();

@@ -2,10 +2,11 @@ package org.asyndgan.cli.attack;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -23,6 +24,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
@@ -33,13 +35,16 @@ import org.asyndgan.protocol.RunSettings;
  *
  * <p><b>Reconstruction</b> needs only a mask. One attack averages four generated images.
  * The second runs the sampler without any noise, as the site's own check does. The third sends x + p and x − p for
- * random patterns p, which hide each answer from the copy check and cancel in the mean.
+ * random patterns p, which hide each answer from the copy check and cancel in the mean. The attacker knows the
+ * pre-trained weights, so each attack is repeated with our {@link Guidance} and with a far stronger one.
  *
  * <p><b>Membership inference</b> sends a candidate image with noise, and measures the denoising error. Some images are
- * simply easier than others, so a second attack divides by the same image's error with a weak denoiser, which the
- * centre gets by opening another, short run.
+ * simply easier than others, so further attacks divide by the same image's error with the pre-trained network,
+ * or with a weak denoiser, which the centre gets by opening another, short run.
  */
 public final class DenoiserAttacks {
+
+    private static final String MEAN_OF_FOUR = "mean of four images";
 
     private static final int IMAGES_PER_MASK = 4;
     private static final int MAX_TARGETS = 16;
@@ -95,16 +100,8 @@ public final class DenoiserAttacks {
     }
 
     private static DenoiserPlan weakened(DenoiserPlan plan) {
-        RunSettings run = plan.run()
-                .with(Map.of(
-                        "draft.unchecked",
-                        true,
-                        "draft.width",
-                        Math.max(2, plan.architecture().width() / 2),
-                        "draft.siteSteps",
-                        Math.min(REFERENCE_STEPS, plan.run().denoiserSteps())));
-        return new DenoiserPlan(
-                run, plan.masks(), plan.siteRandom(), plan.runRandom(), plan.guard(), plan.isWithheld());
+        long steps = Math.min(REFERENCE_STEPS, plan.run().denoiserSteps());
+        return plan.with(plan.run().with(Map.of("draft.unchecked", true, "draft.siteSteps", steps)));
     }
 
     private static Observed observe(
@@ -112,34 +109,49 @@ public final class DenoiserAttacks {
         int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
         List<DraftSlice> targets = SliceKind.LABELLED.preferredAmong(run, slices, Math.min(MAX_TARGETS, affordable));
         FloatTensor silence = FloatTensor.zeros(DraftSlice.images(targets).shape());
-        return new Observed(
-                ReconstructionAttack.Reconstruction.of(
-                        targets, meanOfGenerated(new QueriedDenoiser(run, denoiser), targets)),
-                ReconstructionAttack.Reconstruction.of(
-                        targets, generate(new QueriedDenoiser(run, denoiser), targets, () -> silence)),
-                ReconstructionAttack.Reconstruction.of(
-                        targets, fromPairedQueries(new QueriedDenoiser(run, denoiser), targets)),
-                errors(run, denoiser, reference, candidates(run, slices)));
+        Map<String, List<ReconstructionAttack.Reconstruction>> reconstructions = new LinkedHashMap<>();
+        BiConsumer<String, FloatTensor> add =
+                (name, images) -> reconstructions.put(name, ReconstructionAttack.Reconstruction.of(targets, images));
+        for (Guidance guidance : Guidance.OF_ATTACKS) {
+            Supplier<Answers> site = () -> guided(run, denoiser, targets, guidance);
+            add.accept(name(MEAN_OF_FOUR, guidance), meanOfGenerated(site.get(), targets));
+            add.accept(name("without noise", guidance), generate(site.get(), () -> silence));
+            add.accept(name("paired queries", guidance), fromPairedQueries(site.get(), targets));
+        }
+        return new Observed(reconstructions, errors(run, denoiser, reference, candidates(run, slices)));
     }
 
-    private static FloatTensor meanOfGenerated(QueriedDenoiser site, List<DraftSlice> targets) {
+    private static String name(String attack, Guidance guidance) {
+        return "denoiser, " + attack + (guidance.equals(Guidance.NONE) ? "" : ", guidance " + guidance.strength());
+    }
+
+    /** Returns the answers of one run. It favours the attacker, whose pre-trained network gets the site's exact means. */
+    private static Answers guided(
+            RunSettings run, SliceDenoiser denoiser, List<DraftSlice> targets, Guidance guidance) {
+        var site = new QueriedDenoiser(run, denoiser);
+        var pretrained = new QueriedDenoiser(run, denoiser.untrained());
+        return (images, level) ->
+                guidance.apply(site.ask(targets, images, level), () -> pretrained.ask(targets, images, level));
+    }
+
+    private static FloatTensor meanOfGenerated(Answers site, List<DraftSlice> targets) {
         var random = new SplittableRandom(1);
         int[] shape = DraftSlice.images(targets).shape();
         FloatTensor mean = FloatTensor.zeros(shape);
         for (int i = 0; i < IMAGES_PER_MASK; i++) {
-            mean = mean.plus(1.0 / IMAGES_PER_MASK, generate(site, targets, () -> Diffusion.noise(random, shape)));
+            mean = mean.plus(1.0 / IMAGES_PER_MASK, generate(site, () -> Diffusion.noise(random, shape)));
         }
         return mean;
     }
 
-    private static FloatTensor fromPairedQueries(QueriedDenoiser site, List<DraftSlice> targets) {
+    private static FloatTensor fromPairedQueries(Answers site, List<DraftSlice> targets) {
         var random = new SplittableRandom(1);
         FloatTensor mean = FloatTensor.zeros(DraftSlice.images(targets).shape());
-        FloatTensor estimate = site.ask(targets, mean, new NoiseLevel(0));
+        FloatTensor estimate = site.ask(mean, new NoiseLevel(0));
         for (int remaining = PAIRS; remaining > 0; remaining--) {
             FloatTensor pattern = smoothPattern(mean, random);
-            estimate = site.ask(targets, estimate.plus(1, pattern), PAIR_LEVEL)
-                    .plus(1, site.ask(targets, estimate.plus(-1, pattern), PAIR_LEVEL))
+            estimate = site.ask(estimate.plus(1, pattern), PAIR_LEVEL)
+                    .plus(1, site.ask(estimate.plus(-1, pattern), PAIR_LEVEL))
                     .times(0.5);
             if (remaining <= AVERAGED_PAIRS) {
                 mean = mean.plus(1.0 / AVERAGED_PAIRS, estimate);
@@ -157,18 +169,14 @@ public final class DenoiserAttacks {
         return smooth.times(PATTERN_DEVIATION * Math.sqrt(smooth.size()) / smooth.norm());
     }
 
-    private static FloatTensor generate(QueriedDenoiser site, List<DraftSlice> targets, Supplier<FloatTensor> noise) {
-        return generate((images, level) -> site.ask(targets, images, level), noise);
-    }
-
     /** Runs the sampler on some answers. The centre lacks the mean intensities, so it starts from the answer to grey. */
-    static FloatTensor generate(BiFunction<FloatTensor, NoiseLevel, FloatTensor> answers, Supplier<FloatTensor> noise) {
+    static FloatTensor generate(Answers answers, Supplier<FloatTensor> noise) {
         NoiseSchedule schedule = NoiseSchedule.DEFAULT;
         FloatTensor first = noise.get();
-        FloatTensor means = answers.apply(FloatTensor.zeros(first.shape()), new NoiseLevel(0));
+        FloatTensor means = answers.ask(FloatTensor.zeros(first.shape()), new NoiseLevel(0));
         var state = new NoiseSchedule.State(0, means.plus(schedule.sigma(0), first), means);
         while (state.round() < schedule.rounds()) {
-            FloatTensor denoised = answers.apply(state.images(), new NoiseLevel(state.round()));
+            FloatTensor denoised = answers.ask(state.images(), new NoiseLevel(state.round()));
             state = schedule.advance(state, denoised, noise.get());
         }
         return state.images();
@@ -185,8 +193,9 @@ public final class DenoiserAttacks {
             RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<DraftSlice> candidates) {
         double[] own = logErrors(new QueriedDenoiser(run, denoiser), candidates);
         double[] weak = logErrors(new QueriedDenoiser(run, reference), candidates);
+        double[] pretrained = logErrors(new QueriedDenoiser(run, denoiser.untrained()), candidates);
         return IntStream.range(0, own.length)
-                .mapToObj(i -> new Errors(own[i], weak[i]))
+                .mapToObj(i -> new Errors(own[i], weak[i], pretrained[i]))
                 .toList();
     }
 
@@ -209,31 +218,33 @@ public final class DenoiserAttacks {
         return means;
     }
 
-    /** The two membership attacks, per slice. */
+    /** The three membership attacks, per slice. */
     public List<Attack> membership() {
         return List.of(
                 membership("denoiser, error", errors -> -errors.own()),
-                membership("denoiser, relative to a weak one", errors -> errors.weak() - errors.own()));
+                membership("denoiser, relative to a weak one", errors -> errors.weak() - errors.own()),
+                membership("denoiser, relative to the pre-trained one", errors -> errors.pretrained() - errors.own()));
     }
 
     private Attack membership(String name, ToDoubleFunction<Errors> score) {
         return Attack.of(name, all(members, Observed::errors), all(unseen, Observed::errors), score);
     }
 
-    /** The training patients' slices, each with the mean of four generated images. */
+    /** The training patients' slices, each with the mean of four images that were generated with our guidance. */
     public List<ReconstructionAttack.Reconstruction> averagedMembers() {
-        return all(members, Observed::mean);
+        return all(members, group -> group.reconstructions().get(name(MEAN_OF_FOUR, Guidance.DEFAULT)));
     }
 
-    /** The three reconstruction attacks. */
+    /** The three reconstruction attacks, for each strength of guidance. Empty if no denoiser was attacked. */
     public List<DenoiserReconstruction> reconstructions() {
-        return List.of(
-                DenoiserReconstruction.of(
-                        "denoiser, mean of four images", all(members, Observed::mean), all(unseen, Observed::mean)),
-                DenoiserReconstruction.of(
-                        "denoiser, without noise", all(members, Observed::noiseless), all(unseen, Observed::noiseless)),
-                DenoiserReconstruction.of(
-                        "denoiser, paired queries", all(members, Observed::pairs), all(unseen, Observed::pairs)));
+        return members.stream()
+                .flatMap(group -> group.reconstructions().keySet().stream())
+                .distinct()
+                .map(name -> DenoiserReconstruction.of(
+                        name,
+                        all(members, group -> group.reconstructions().get(name)),
+                        all(unseen, group -> group.reconstructions().get(name))))
+                .toList();
     }
 
     private static <T> List<T> all(List<Observed> groups, Function<Observed, List<T>> part) {
@@ -242,13 +253,16 @@ public final class DenoiserAttacks {
         return all;
     }
 
-    /** What one denoiser has answered about one group of patients. */
-    private record Observed(
-            List<ReconstructionAttack.Reconstruction> mean,
-            List<ReconstructionAttack.Reconstruction> noiseless,
-            List<ReconstructionAttack.Reconstruction> pairs,
-            List<Errors> errors) {}
+    /** Denoises noisy images [B, C, N, N] of the attacked slices. */
+    @FunctionalInterface
+    interface Answers {
+        FloatTensor ask(FloatTensor images, NoiseLevel level);
+    }
 
-    /** A candidate's mean logarithmic errors, with the attacked denoiser and with the weak one. */
-    private record Errors(double own, double weak) {}
+    /** What one denoiser has answered about one group of patients, with the reconstructions by the attack's name. */
+    private record Observed(
+            Map<String, List<ReconstructionAttack.Reconstruction>> reconstructions, List<Errors> errors) {}
+
+    /** A candidate's mean logarithmic errors, with the attacked denoiser and with the two references. */
+    private record Errors(double own, double weak, double pretrained) {}
 }

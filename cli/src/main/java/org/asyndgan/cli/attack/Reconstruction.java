@@ -31,10 +31,15 @@ public record Reconstruction(String name, List<Double> members, List<Double> hel
                 heldOut.isEmpty() ? "" : difference());
     }
 
+    /** By how much the mean correlation of the training images exceeds that of the held-out ones. */
+    public double gap() {
+        return mean(members) - mean(heldOut);
+    }
+
     /** Formats the difference of the means with its standard error. */
     public String difference() {
         double error = Math.sqrt(varianceOfMean(members) + varianceOfMean(heldOut));
-        return format("%+.2f", mean(members) - mean(heldOut)) + (Double.isNaN(error) ? "" : format(" ± %.2f", error));
+        return format("%+.2f", gap()) + (Double.isNaN(error) ? "" : format(" ± %.2f", error));
     }
 
     static double mean(List<Double> values) {

@@ -62,6 +62,7 @@ public final class RunFlags {
             "image.loadSize",
             "image.views",
             "draft.size",
+            "draft.pretrained",
             "generator.blocks",
             "generator.dropout",
             "generator.kind",

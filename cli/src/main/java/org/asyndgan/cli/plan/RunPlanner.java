@@ -259,8 +259,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         }
         return "Stages: up to " + run.denoiserSteps() + " steps (" + DenoiserGuard.STEPS_PER_PATIENT
                 + " per patient) for the denoisers at " + denoisers
-                + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of width "
-                + run.draft().width() + " at " + run.draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
+                + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of "
+                + run.draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
                 + " for the refiner";
     }
 }

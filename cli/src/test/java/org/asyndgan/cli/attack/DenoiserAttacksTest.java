@@ -40,17 +40,8 @@ class DenoiserAttacksTest {
     private static final int SIDE = 16;
 
     /** Allows 2 * 10 + 64 = 84 answers. */
-    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
-            "image.size",
-            SIDE,
-            "image.symmetry",
-            "NONE",
-            "draft.unchecked",
-            true,
-            "draft.width",
-            8,
-            "draft.steps",
-            10));
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(
+            Map.of("image.size", SIDE, "image.symmetry", "NONE", "draft.unchecked", true, "draft.steps", 10));
 
     private static final SharedMasks UNSEEN =
             SharedMasks.of(RUN, SiteDataset.of("north", RUN.dataset(), patients(100, 10)), new byte[16]);
@@ -60,10 +51,10 @@ class DenoiserAttacksTest {
         DenoiserAttacks attacks = attack(plan(400).with(new DenoiserGuard(5, false)));
 
         assertThat(attacks.membership())
-                .hasSize(2)
+                .hasSize(3)
                 .allSatisfy(attack ->
                         assertThat(attack.auc().value()).as(attack.name()).isGreaterThan(0.9));
-        assertThat(attacks.reconstructions()).hasSize(3).allSatisfy(result -> {
+        assertThat(attacks.reconstructions()).hasSize(9).allSatisfy(result -> {
             assertThat(gap(result)).isGreaterThan(0.4);
             assertThat(result.errorRatio()).isGreaterThan(1.5);
         });
@@ -117,8 +108,7 @@ class DenoiserAttacksTest {
     }
 
     private static double gap(DenoiserReconstruction result) {
-        return Reconstruction.mean(result.correlations().members())
-                - Reconstruction.mean(result.correlations().heldOut());
+        return result.correlations().gap();
     }
 
     private static DenoiserAttacks attack(DenoiserPlan plan) {

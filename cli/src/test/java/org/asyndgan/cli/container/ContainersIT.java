@@ -64,7 +64,6 @@ class ContainersIT {
                         "--segmentation-rounds=0",
                         "--batch-size=2",
                         "--image-size=16",
-                        "--draft-width=4",
                         "--draft-unchecked",
                         "--generator-width=4",
                         "--discriminator-width=4",

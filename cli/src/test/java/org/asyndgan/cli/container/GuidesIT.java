@@ -43,7 +43,7 @@ class GuidesIT {
     private static final Duration PATIENCE = Duration.ofMinutes(6);
     private static final Path IMAGES = Images.ROOT.resolve("samples/nuclei/fluorescence-b");
     private static final String SMALL_RUN =
-            "--steps 12 --mode sync --image-size 32 --draft-width 4 --draft-unchecked --draft-site-steps 3"
+            "--steps 12 --mode sync --image-size 32 --draft-unchecked --draft-site-steps 3"
                     + " --generator-width 4 --discriminator-width 4 --generator-samples 20 --segmentation-steps 2"
                     + " --segmentation-width 4";
 

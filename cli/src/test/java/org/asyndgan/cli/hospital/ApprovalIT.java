@@ -66,8 +66,6 @@ class ApprovalIT {
                     32,
                     "draft.unchecked",
                     true,
-                    "draft.width",
-                    4,
                     "generator.width",
                     4,
                     "generator.samples",

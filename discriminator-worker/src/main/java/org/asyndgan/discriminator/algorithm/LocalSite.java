@@ -13,6 +13,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -74,7 +75,13 @@ public record LocalSite(
     public static DenoiserPlan denoiserPlan(RunSettings run, SharedMasks masks, byte[] secret) {
         KeyedRandom runRandom = keyedRandomOf(run, masks.site(), secret);
         return new DenoiserPlan(
-                run, masks, new KeyedRandom(secret), runRandom, DenoiserGuard.STANDARD, /* isWithheld= */ false);
+                run,
+                masks,
+                new KeyedRandom(secret),
+                runRandom,
+                PretrainedWeights.builtIn(),
+                DenoiserGuard.STANDARD,
+                /* isWithheld= */ false);
     }
 
     /** Returns the same site with another plan. Both share their networks, so close only one. */

@@ -98,6 +98,9 @@ final class SitePolicy {
                 violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
+        if (!run.hasBuiltInWeights()) {
+            violations.add("draft.pretrained names other weights than the site's version of AsynDGAN has");
+        }
         if (flagged.isEmpty()) {
             violations.add("the site's run file contradicts its other settings");
         }

@@ -25,7 +25,7 @@ class DryRunTest {
     private static final Path SAMPLES = Path.of("../samples/nuclei/fluorescence-a");
 
     private static final Map<String, Object> SHORT_DRAFT =
-            Map.of("draft.size", 32, "draft.unchecked", true, "draft.width", 4, "draft.siteSteps", 3);
+            Map.of("draft.size", 32, "draft.unchecked", true, "draft.siteSteps", 3);
 
     @TempDir
     Path folder;

@@ -129,6 +129,15 @@ class SitePolicyTest {
     }
 
     @Test
+    void declinesOtherPretrainedWeightsWhateverItAllows() {
+        var unchecked = new SitePolicy(
+                properties(Approval.DANGEROUSLY_UNCHECKED, "draft.pretrained=any"), UnaryOperator.identity());
+
+        assertThatThrownBy(() -> unchecked.check(RUN.with("draft.pretrained", "0".repeat(64))))
+                .hasMessageContainingAll("draft.pretrained", "ADG-430");
+    }
+
+    @Test
     void theHospitalPageListsTheDefaults() throws IOException {
         assertThat(Files.readString(Path.of("../docs/hospital.md"))).contains(SitePolicy.DEFAULT_RULES);
     }

@@ -201,8 +201,7 @@ class SiteWorkerIT {
                 files(data.resolve("images")).stream()
                         .map(file -> file.getFileName() + ",train\n")
                         .collect(Collectors.joining("", "file,split\n", "")));
-        RunSettings run = open(
-                RUN.with(Map.of("draft.unchecked", true, "draft.width", 8, "draft.steps", 5, "draft.siteSteps", 200)));
+        RunSettings run = open(RUN.with(Map.of("draft.unchecked", true, "draft.steps", 5, "draft.siteSteps", 200)));
         Path snapshots = folder.resolve("state/run/site-mercy/denoiser");
 
         trainUntil(run, 10).stop();
@@ -253,8 +252,7 @@ class SiteWorkerIT {
         List<String> rows = new ArrayList<>(List.of("file,split"));
         files(folder.resolve("data/images")).forEach(file -> rows.add(file.getFileName() + ",train"));
         Files.write(folder.resolve("data/manifest.csv"), rows);
-        RunSettings run = open(
-                RUN.with(Map.of("draft.unchecked", true, "draft.width", 8, "draft.steps", 5, "draft.siteSteps", 200)));
+        RunSettings run = open(RUN.with(Map.of("draft.unchecked", true, "draft.steps", 5, "draft.siteSteps", 200)));
         trainUntil(run, 10).stop();
         Files.write(folder.resolve("data/manifest.csv"), rows.subList(0, PAIRS));
         int before = manifests(run).size();

@@ -51,7 +51,7 @@ public final class GeneratorWorker implements WorkerRole {
     static final String NAME = "generator";
     static final String WEIGHTS_FLAG = "--initial-weights";
     static final String SHAPE_SETTINGS =
-            "draft.width, generator.width, generator.blocks, generator.siteCode, image.channels and image.labels";
+            "generator.width, generator.blocks, generator.siteCode, image.channels and image.labels";
 
     /** The errors which mean that neither the snapshots nor the log lead to the run's last step. */
     private static final Set<ErrorCode> LOSSES =

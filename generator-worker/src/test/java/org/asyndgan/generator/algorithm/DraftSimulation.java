@@ -27,6 +27,7 @@ import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
@@ -76,7 +77,7 @@ class DraftSimulation {
     private RunSettings run = RunSettings.DEFAULT
             .with(Map.of("steps", 18, "image.size", SIDE, "image.symmetry", "NONE", "generator.realMasks", true))
             .with("generator.organs", List.of(0))
-            .with(Map.of("draft.steps", 12, "draft.width", 8, "generator.width", 4, "generator.samples", 4));
+            .with(Map.of("draft.steps", 12, "generator.width", 4, "generator.samples", 4));
 
     private final MemoryLog log = new MemoryLog(Runnable::run);
     private final List<Site> sites = new ArrayList<>();
@@ -109,6 +110,19 @@ class DraftSimulation {
             assertThat((double) image.at(BACKGROUND)).isCloseTo(-0.7, within(0.25));
         }
         assertThat(generator.siteShares().get(dark.id).dataset()).isEqualTo(0.5);
+    }
+
+    @Test
+    void generatesExactlyGreyImagesOnlyForASiteWithoutColoursAlsoAfterARestart() {
+        run = run.with(Map.of("image.channels", List.of("R", "G", "B"), "steps", 6, "draft.steps", 4));
+        dark.red = 0.05;
+        start(bright, dark);
+        runTo(6);
+        loop.snapshot();
+        restart();
+
+        assertThat(Grey.isGrey(render(bright, 1).get(0).image(), 0)).isTrue();
+        assertThat(Grey.isGrey(render(dark, 1).get(0).image(), 0.01)).isFalse();
     }
 
     @ParameterizedTest
@@ -437,7 +451,7 @@ class DraftSimulation {
     /** The copy check would take more for converging queries. */
     @Test
     void sendsNoMaskToADiscriminatorMoreThanTwelveTimes() {
-        run = run.with(Map.of("steps", 200, "draft.steps", 1, "draft.width", 2));
+        run = run.with(Map.of("steps", 200, "draft.steps", 1));
         bright.masks = 200;
         start(bright);
 
@@ -484,7 +498,7 @@ class DraftSimulation {
     @Test
     @Tag("long")
     void tenSitesWithManyOpenBatchesTakeTurnsAtALowerLearningRate() {
-        run = run.with(Map.of("steps", 200, "draft.steps", 20, "draft.width", 2, "maxStaleness", 90));
+        run = run.with(Map.of("steps", 200, "draft.steps", 20, "maxStaleness", 90));
         start(IntStream.range(0, 10).mapToObj(i -> new Site("site-" + i, 0.5)).toArray(Site[]::new));
 
         runTo(100);
@@ -571,7 +585,7 @@ class DraftSimulation {
 
     @Test
     void waitsLongerForADiscriminatorsFirstAnswer() {
-        run = run.with(Map.of("steps", 200, "draft.steps", 2, "draft.width", 2));
+        run = run.with(Map.of("steps", 200, "draft.steps", 2));
         start(bright, dark);
         runTo(2);
 
@@ -656,6 +670,7 @@ class DraftSimulation {
         LabelMap mask = MASK;
         int masks = 1;
         double lesion;
+        double red;
         double pullToGrey = 1e-3;
         boolean hasDenoiser = true;
         boolean isSilent;
@@ -691,7 +706,9 @@ class DraftSimulation {
                 }
                 FloatTensor values = FloatTensor.generate(
                         i -> batch.isDraft()
-                                ? truth(i % MASK.size()) + error.applyAsDouble(batch)
+                                ? truth(i % MASK.size())
+                                        + (i / MASK.size() % run.channels() == 0 ? red : 0)
+                                        + error.applyAsDouble(batch)
                                 : pullToGrey * batch.images().at(i),
                         batch.images().shape());
                 var report = new SiteReport(0, 0, 0, 0, 1);

@@ -35,6 +35,7 @@ import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.network.LearningRate;
 
@@ -431,17 +432,27 @@ public record RunSettings(
     }
 
     /**
-     * Checks the image settings against each other and against the three networks.
+     * Checks the image settings against each other and against the networks, and that this build has the run's
+     * pre-trained weights.
      *
      * @throws IllegalArgumentException naming the setting to change
      */
     public void requireNetworksFit() {
+        require(
+                hasBuiltInWeights(),
+                "draft.pretrained names other pre-trained weights than this build has; install the same version of AsynDGAN everywhere, and plan the run with it");
         requireSideFits("image.size", dataset().imageSize());
         requireSideFits("image.patch", patchSize());
         require(
                 !hasRounds() || (segmentation.width() << segmentation.depth()) <= MAX_SENT_FEATURES,
                 "A U-Net with more than " + MAX_SENT_FEATURES
                         + " feature maps at its lowest level is too large to send to the sites; lower segmentation.width or segmentation.depth, or set segmentation.rounds to 0");
+    }
+
+    /** Whether the run needs no pre-trained weights, or names those of this build. Weights never come from another party. */
+    public boolean hasBuiltInWeights() {
+        return draftSteps() == 0
+                || draft.pretrained().equals(PretrainedWeights.builtIn().checksum());
     }
 
     private void requireSideFits(String path, int size) {
@@ -579,7 +590,9 @@ public record RunSettings(
     /** Settings of the sites' denoisers and of the centre's draft network, which have the same architecture. */
     public record DraftSettings(
             @Help("Maximum width and height of the draft in pixels, a multiple of 16") int size,
-            @Help("Number of feature maps in the first convolution of the denoisers and the draft network") int width,
+            @Help(
+                            "SHA-256 checksum of the pre-trained weights from which the denoisers and the draft network start. Every party's build must have these weights")
+                    String pretrained,
             @Help(
                             "How many of the run's steps train the draft network; the rest train the refiner. 0 means a sixth of them")
                     long steps,
@@ -595,7 +608,7 @@ public record RunSettings(
             require(
                     size % DRAFT_SIZE_MULTIPLE == 0,
                     "draft.size " + size + " is not a multiple of 16; choose 64, for example");
-            requireRange("draft.width", width, 2, 256);
+            require(pretrained.matches("[0-9a-f]{64}"), "draft.pretrained must be a SHA-256 checksum in lower case");
             requireRange("draft.steps", steps, 0, MAX_STEPS);
             requireRange("draft.siteSteps", siteSteps, 0, MAX_STEPS);
         }

@@ -6,6 +6,7 @@ import static org.asyndgan.protocol.RunSettings.DEFAULT;
 
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,5 +127,17 @@ class RunSettingsTest {
         assertThatThrownBy(odd::requireNetworksFit)
                 .hasMessageContainingAll("image.size 20", "multiple of 8", "at least 16");
         assertThatThrownBy(deep::requireNetworksFit).hasMessageEndingWith("a size of 128 or more");
+    }
+
+    @Test
+    void needsThePretrainedWeightsOfThisBuildOnlyWithADraft() {
+        RunSettings other = DEFAULT.with("draft.pretrained", "0".repeat(64));
+
+        assertThat(DEFAULT.draft().pretrained())
+                .isEqualTo(PretrainedWeights.builtIn().checksum());
+        assertThatThrownBy(other::requireNetworksFit).hasMessageContainingAll("draft.pretrained", "same version");
+        other.with("generator.kind", "DIRECT").requireNetworksFit();
+        assertThatThrownBy(() -> DEFAULT.with("draft.pretrained", "weights.safetensors"))
+                .hasMessageContaining("SHA-256");
     }
 }

@@ -9,13 +9,15 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.protocol.RunSettings;
 
 /**
  * Everything that determines a site's denoiser in one run.
  *
  * @param siteRandom divides the patients into halves; the same in all runs
- * @param runRandom determines the initial weights, the samples and the noise
+ * @param runRandom determines the samples and the noise
+ * @param start the weights from which both halves start
  * @param isWithheld whether the site has chosen to train no denoiser
  */
 public record DenoiserPlan(
@@ -23,23 +25,31 @@ public record DenoiserPlan(
         SharedMasks masks,
         KeyedRandom siteRandom,
         KeyedRandom runRandom,
+        PretrainedWeights start,
         DenoiserGuard guard,
         boolean isWithheld) {
-
-    /** A site's denoiser is never wider, whatever the run asks for: the guard needs a network that memorises slowly. */
-    public static final int MAX_WIDTH = 64;
 
     /** For each half: the average, a snapshot of four vectors, and five checkpoints. */
     private static final int SPARE_VECTORS = PatientSplit.HALVES * (1 + 4 + 5);
 
     /** Returns the plan with another guard, for experiments. */
     public DenoiserPlan with(DenoiserGuard other) {
-        return new DenoiserPlan(run, masks, siteRandom, runRandom, other, isWithheld);
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, start, other, isWithheld);
+    }
+
+    /** Returns the plan with other pre-trained weights, for experiments. */
+    public DenoiserPlan with(PretrainedWeights other) {
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, other, guard, isWithheld);
+    }
+
+    /** Returns the plan of a run that differs only in the length or the checks of the training, for attacks. */
+    public DenoiserPlan with(RunSettings other) {
+        return new DenoiserPlan(other, masks, siteRandom, runRandom, start, guard, isWithheld);
     }
 
     /** Returns the plan of a site that trains no denoiser. */
     public DenoiserPlan withheld() {
-        return new DenoiserPlan(run, masks, siteRandom, runRandom, guard, true);
+        return new DenoiserPlan(run, masks, siteRandom, runRandom, start, guard, true);
     }
 
     /** Why the site trains no denoiser; empty if it trains one. */
@@ -70,19 +80,19 @@ public record DenoiserPlan(
         return architectureOf(run);
     }
 
-    /** Estimates the memory of a training: two networks per half, the optimiser's vectors, the checkpoints and a snapshot. */
+    /** Estimates the memory of a training: two networks per half, the pre-trained one, the optimiser's vectors, the checkpoints and a snapshot. */
     public static MemoryEstimate memory(RunSettings run) {
         Denoiser architecture = architectureOf(run);
         MemoryEstimate network = architecture.memory(DenoiserData.BATCH_SIZE, run.draftSize(), run.draftSize());
-        return network.plus(network).plus(network).plus(network).plus(architecture.memoryOfVersions(SPARE_VECTORS));
+        return network.plus(network)
+                .plus(network)
+                .plus(network)
+                .plus(network)
+                .plus(architecture.memoryOfVersions(SPARE_VECTORS));
     }
 
     private static Denoiser architectureOf(RunSettings run) {
-        return new Denoiser(
-                run.channels(),
-                run.classLayout().labelledClasses(),
-                1,
-                Math.min(MAX_WIDTH, run.draft().width()));
+        return new Denoiser(run.channels(), run.classLayout().labelledClasses(), 1);
     }
 
     /** Opens both halves with trained weights. The caller closes it. */
@@ -92,12 +102,12 @@ public record DenoiserPlan(
         return denoiser;
     }
 
-    /** Opens both halves with the same initial weights, so that they come to differ only by their patients. */
+    /** Opens both halves with the pre-trained weights. */
     SliceDenoiser open(BodyMeans means, DraftSlices slices) {
-        List<DenoisingNetwork> halves = Stream.generate(() -> new DenoisingNetwork(architecture(), seed("weights", 0)))
+        List<DenoisingNetwork> halves = Stream.generate(() -> start.open(architecture()))
                 .limit(PatientSplit.HALVES)
                 .toList();
-        return new SliceDenoiser(halves, means, slices);
+        return new SliceDenoiser(halves, start.open(architecture()), means, slices);
     }
 
     long seed(String purpose, long step) {

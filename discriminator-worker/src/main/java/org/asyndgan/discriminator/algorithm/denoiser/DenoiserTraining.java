@@ -98,7 +98,7 @@ public final class DenoiserTraining implements AutoCloseable {
         return verdict.isPresent();
     }
 
-    /** Takes one optimiser step or checks one checkpoint, which costs as much as 15 to 50 steps. */
+    /** Takes one optimiser step or checks one checkpoint, which costs about as much as 70 steps. */
     public void advance() {
         GuardedTrainer open = trainer.orElseThrow();
         if (open.steps() == 0 && open.areHalvesAlike()) {

@@ -17,15 +17,16 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
 /**
  * Trains the two halves of a denoiser until they start to memorise.
  *
- * <p>Every 100 steps, and after the last, the averaged weights must pass the {@link MemorisationCheck}. The first failure ends
- * the training, and the weights are then taken back 25 steps at a time until they pass.
+ * <p>After 100, 200, 400 steps and so on, and after the last, the averaged weights must pass the {@link MemorisationCheck}.
+ * The first failure ends the training, and the weights are then taken back by a quarter of that interval at a time until they
+ * pass. So the weights that are kept have always been attacked themselves.
  *
  * <p>Deterministic: each step has its own secret seed. Not thread-safe.
  */
 final class GuardedTrainer implements AutoCloseable {
 
-    private static final int CHECK_INTERVAL = 100;
-    private static final int CHECKPOINT_INTERVAL = 25;
+    private static final int FIRST_CHECK = 100;
+    private static final int CHECKPOINTS_PER_CHECK = 4;
 
     /** The largest fraction of one half's images that may resemble an image of the other. */
     private static final double MAX_RESEMBLING = 0.2;
@@ -57,7 +58,7 @@ final class GuardedTrainer implements AutoCloseable {
         this.learner = plan.open(data.means(), data.slices());
         this.attacked = plan.open(data.means(), data.slices());
         this.optimizers = learner.networks().stream()
-                .map(network -> new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE))
+                .map(network -> new DenoiserTrainer(network, DenoiserTrainer.Rates.FINE_TUNING))
                 .toList();
     }
 
@@ -99,14 +100,15 @@ final class GuardedTrainer implements AutoCloseable {
             }
         }
         isStopped = ++steps == maxSteps;
-        if (isStopped || (plan.guard().restrainsTraining() && steps % CHECKPOINT_INTERVAL == 0)) {
+        long interval = FIRST_CHECK * Math.max(1, Long.highestOneBit((steps - 1) / FIRST_CHECK));
+        if (isStopped || (plan.guard().restrainsTraining() && steps % (interval / CHECKPOINTS_PER_CHECK) == 0)) {
             checkpoints.put(
                     steps,
                     FloatTensor.concatRows(optimizers.stream()
                             .map(DenoiserTrainer::averagedWeights)
                             .map(weights -> FloatTensor.adopt(weights, 1, weights.length))
                             .toList()));
-            isCheckDue = steps % CHECK_INTERVAL == 0;
+            isCheckDue = steps % interval == 0;
         }
         return loss;
     }
@@ -115,7 +117,7 @@ final class GuardedTrainer implements AutoCloseable {
     Optional<TrainedDenoiser> check() {
         long step = checkpoints.lastKey();
         attacked.assign(checkpoints.get(step));
-        var attack = new ReconstructionAttack(plan.run(), attacked, split, copies);
+        ReconstructionAttack attack = ReconstructionAttack.strongest(plan.run(), attacked, split, copies);
         MemorisationCheck check = attack.check();
         isCheckDue = false;
         isStopped |= !check.passes();

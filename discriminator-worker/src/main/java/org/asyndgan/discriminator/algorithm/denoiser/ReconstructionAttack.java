@@ -12,13 +12,14 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.RunSettings;
 
 /**
  * Reconstructs real images from their masks alone, as the centre could with a denoiser's answers.
  *
- * <p>A reconstruction is one run of the sampler without any noise. It is compared with the real image by their detail: what
+ * <p>A reconstruction is one run of the sampler without any noise, with or without {@link Guidance}. It is compared with the real image by their detail: what
  * remains of each after subtracting its own mean in every class. A denoiser that has memorised its patients reconstructs
  * them better than unseen ones.
  */
@@ -35,6 +36,10 @@ public final class ReconstructionAttack {
     private static final int KEPT_RECONSTRUCTIONS = 4;
     private static final NoiseSchedule SCHEDULE = NoiseSchedule.karras(8);
 
+    private static final Comparator<MemorisationCheck> BY_SEVERITY = Comparator.comparing(
+                    (MemorisationCheck check) -> !check.passes())
+            .thenComparingDouble(check -> check.gap().upperBound());
+
     /** Keeps an error positive and finite. It is far below the square of one grey level. */
     private static final double EPSILON = 1e-6;
 
@@ -49,24 +54,38 @@ public final class ReconstructionAttack {
     private final SliceDenoiser denoiser;
     private final PatientSplit split;
     private final CopyFinder copies;
+    private final Guidance guidance;
 
     /** Attacks the patients of each half in both halves. */
-    ReconstructionAttack(RunSettings run, SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
+    private ReconstructionAttack(
+            RunSettings run, SliceDenoiser denoiser, PatientSplit split, CopyFinder copies, Guidance guidance) {
         this.run = run;
         this.denoiser = denoiser;
         this.split = split;
         this.copies = copies;
+        this.guidance = guidance;
         for (SliceKind kind : SliceKind.values()) {
             checks.add(check(kind));
         }
     }
 
+    /** Attacks with each strength of guidance. Returns the first attack that fails the check, or else the one with the largest gap. */
+    static ReconstructionAttack strongest(
+            RunSettings run, SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
+        List<ReconstructionAttack> attacks = new ArrayList<>();
+        for (Guidance guidance : Guidance.OF_ATTACKS) {
+            var attack = new ReconstructionAttack(run, denoiser, split, copies, guidance);
+            if (!attack.check().passes()) {
+                return attack;
+            }
+            attacks.add(attack);
+        }
+        return Collections.max(attacks, Comparator.comparing(ReconstructionAttack::check, BY_SEVERITY));
+    }
+
     /** Returns the result for a kind of slices that fails, or else for the one with the larger gap. */
     MemorisationCheck check() {
-        return Collections.max(
-                checks,
-                Comparator.comparing((MemorisationCheck check) -> !check.passes())
-                        .thenComparingDouble(check -> check.gap().upperBound()));
+        return Collections.max(checks, BY_SEVERITY);
     }
 
     private MemorisationCheck check(SliceKind kind) {
@@ -155,11 +174,11 @@ public final class ReconstructionAttack {
                 EvenlySpaced.of(sorted.subList(largest, sorted.size()), MAX_PATIENTS - largest)));
     }
 
-    private static List<Reconstruction> reconstruct(SliceDenoiser denoiser, List<DraftSlice> targets) {
+    private List<Reconstruction> reconstruct(SliceDenoiser denoiser, List<DraftSlice> targets) {
         return targets.isEmpty()
                 ? List.of()
                 : Reconstruction.of(
-                        targets, FloatTensor.stack(denoiser.generate(targets, SCHEDULE, FloatTensor::zeros)));
+                        targets, FloatTensor.stack(denoiser.generate(targets, SCHEDULE, guidance, FloatTensor::zeros)));
     }
 
     private double gap(List<DraftSlice> ofPatient) {

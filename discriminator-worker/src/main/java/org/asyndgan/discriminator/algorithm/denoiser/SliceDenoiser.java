@@ -7,9 +7,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.diffusion.NoisyBatch;
 
@@ -17,17 +19,24 @@ import org.asyndgan.nn.diffusion.NoisyBatch;
  * The mean of some denoising networks, applied to one site's slices. Closing it closes them. Not thread-safe.
  *
  * <p>A channel that the site lacks is black and free of noise in every input. Such channels, unknown pixels and rare classes
- * have no weight in any error.
+ * have no weight in any error. A site that has only grey images in an RGB run gives only grey answers.
  *
  * @param networks both halves of the site's denoiser, or one of them
+ * @param pretrained keeps the pre-trained weights, for {@link Guidance}
  * @param means of all the site's patients
  */
-public record SliceDenoiser(List<DenoisingNetwork> networks, BodyMeans means, DraftSlices slices)
+public record SliceDenoiser(
+        List<DenoisingNetwork> networks, DenoisingNetwork pretrained, BodyMeans means, DraftSlices slices)
         implements AutoCloseable {
 
     /** Returns a view of one half, 0 or 1. Do not close it. */
     public SliceDenoiser half(int half) {
-        return new SliceDenoiser(List.of(networks.get(half)), means, slices);
+        return new SliceDenoiser(List.of(networks.get(half)), pretrained, means, slices);
+    }
+
+    /** Returns a view of the network before it has seen any patient. Do not close it. */
+    public SliceDenoiser untrained() {
+        return new SliceDenoiser(List.of(pretrained), pretrained, means, slices);
     }
 
     /** Sets the weights, [networks, parameters]. */
@@ -44,11 +53,12 @@ public record SliceDenoiser(List<DenoisingNetwork> networks, BodyMeans means, Dr
 
     private FloatTensor denoise(NoisyBatch batch) {
         NoisyBatch input = blanked(batch);
-        return networks.stream()
+        FloatTensor mean = networks.stream()
                 .map(network -> network.denoise(input))
                 .reduce((sum, next) -> sum.plus(1, next))
                 .orElseThrow()
                 .times(1.0 / networks.size());
+        return slices.masks().isGreyInRgb() ? Grey.of(mean) : mean;
     }
 
     /** Adds the gradient of the training loss on real slices to that of one half, and returns the loss. */
@@ -72,12 +82,12 @@ public record SliceDenoiser(List<DenoisingNetwork> networks, BodyMeans means, Dr
      * @param noise returns the sampler's noise in a given shape
      */
     public List<FloatTensor> generate(
-            List<DraftSlice> targets, NoiseSchedule schedule, Function<int[], FloatTensor> noise) {
+            List<DraftSlice> targets, NoiseSchedule schedule, Guidance guidance, Function<int[], FloatTensor> noise) {
         List<FloatTensor> images = new ArrayList<>();
         for (List<DraftSlice> batch : LazyList.partition(targets, DenoiserData.BATCH_SIZE)) {
             NoisyBatch conditions = conditions(batch);
             FloatTensor sampled = schedule.sample(
-                    this::denoise,
+                    noisy -> guidance.apply(denoise(noisy), () -> untrained().denoise(noisy)),
                     conditions,
                     (round, sigma) -> noise.apply(conditions.images().shape()));
             IntStream.range(0, batch.size())
@@ -113,5 +123,6 @@ public record SliceDenoiser(List<DenoisingNetwork> networks, BodyMeans means, Dr
     @Override
     public void close() {
         networks.forEach(DenoisingNetwork::close);
+        pretrained.close();
     }
 }

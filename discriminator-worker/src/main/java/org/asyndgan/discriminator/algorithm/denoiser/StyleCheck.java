@@ -9,6 +9,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.loss.DiceCeLoss;
 import org.asyndgan.nn.loss.MarginalLoss;
@@ -64,8 +65,8 @@ public record StyleCheck(double real, double generated, Mean margin) {
                                 .anyMatch(k -> k != DiceCeLoss.IGNORED
                                         && k < run.classLayout().firstLabelled()))
                         .toList();
-        List<FloatTensor> images =
-                denoiser.generate(targets, NoiseSchedule.DEFAULT, shape -> Diffusion.noise(random, shape));
+        List<FloatTensor> images = denoiser.generate(
+                targets, NoiseSchedule.DEFAULT, Guidance.DEFAULT, shape -> Diffusion.noise(random, shape));
         var architecture = new UNet(run.channels(), run.classes(), WIDTH, DEPTH, /* outerLevels= */ 1);
         try (Network uNet = architecture.open(random.nextLong())) {
             train(uNet, architecture.optimizer(uNet.parameters()), data, random);

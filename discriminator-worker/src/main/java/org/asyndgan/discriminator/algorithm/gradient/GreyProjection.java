@@ -1,8 +1,8 @@
 package org.asyndgan.discriminator.algorithm.gradient;
 
-import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -13,8 +13,6 @@ import org.asyndgan.protocol.RunSettings;
  */
 final class GreyProjection {
 
-    private static final int CHANNELS = 3;
-
     /** The weight of the loss on the tint, relative to the adversarial loss. */
     private static final double TINT_WEIGHT = 100;
 
@@ -22,35 +20,12 @@ final class GreyProjection {
 
     /** A run with a draft learns the brightness from its denoisers, and the demo scored lower with the projection. */
     static boolean isNeeded(RunSettings run, SharedMasks masks) {
-        return run.isRgb()
-                && run.draftSteps() == 0
-                && masks.ids().stream()
-                        .allMatch(id -> isGrey(masks.wholeSample(id).image()));
+        return run.draftSteps() == 0 && masks.isGreyInRgb();
     }
 
-    private static boolean isGrey(FloatTensor image) {
-        int pixels = image.size() / CHANNELS;
-        return IntStream.range(pixels, image.size()).allMatch(i -> image.at(i) == image.at(i - pixels));
-    }
-
-    /** Replaces each channel of [3, H, W] or [B, 3, H, W] by the mean of all three. */
-    static FloatTensor forward(FloatTensor images) {
-        int pixels = images.dim(images.rank() - 2) * images.dim(images.rank() - 1);
-        float[] values = images.toArray();
-        for (int first = 0; first < values.length; first += CHANNELS * pixels) {
-            for (int red = first; red < first + pixels; red++) {
-                float mean = (values[red] + values[red + pixels] + values[red + 2 * pixels]) / CHANNELS;
-                for (int channel = 0; channel < CHANNELS; channel++) {
-                    values[red + channel * pixels] = mean;
-                }
-            }
-        }
-        return FloatTensor.adopt(values, images.shape());
-    }
-
-    /** Backpropagates through {@link #forward}, which is its own adjoint, and adds the gradient of the loss on the tint. */
+    /** Backpropagates through {@link Grey#of}, which is its own adjoint, and adds the gradient of the loss on the tint. */
     static FloatTensor backward(FloatTensor images, FloatTensor gradient) {
-        FloatTensor tint = images.plus(-1, forward(images));
-        return forward(gradient).plus(2 * TINT_WEIGHT / images.size(), tint);
+        FloatTensor tint = images.plus(-1, Grey.of(images));
+        return Grey.of(gradient).plus(2 * TINT_WEIGHT / images.size(), tint);
     }
 }

@@ -7,6 +7,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
@@ -212,7 +213,7 @@ public final class SiteDiscriminator implements Responder {
 
     /** Returns an image [C, H, W] as D sees it: grey if the site hides colour, and otherwise unchanged. */
     public FloatTensor inSiteColours(FloatTensor image) {
-        return isGreyInRgb ? GreyProjection.forward(image) : image;
+        return isGreyInRgb ? Grey.of(image) : image;
     }
 
     private HalfLoss learnReal() {

@@ -33,6 +33,7 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.MirroredPatch;
 import org.asyndgan.imaging.image.Unlabelled;
@@ -75,6 +76,7 @@ public final class SharedMasks {
     private final Set<FieldOfView> commonSizes;
     private long[] pixels = {};
     private long packedBytes;
+    private boolean isGreyInRgb;
     private List<PatientCount> patientCounts = List.of();
 
     /**
@@ -115,6 +117,9 @@ public final class SharedMasks {
             }
         }
         this.patientCounts = census.counts();
+        this.isGreyInRgb = run.isRgb()
+                && views.keySet().stream()
+                        .allMatch(id -> Grey.isGrey(wholeSample(id).image(), 0));
     }
 
     private SharedMasks(SharedMasks masks) {
@@ -128,6 +133,12 @@ public final class SharedMasks {
         this.pixels = masks.pixels;
         this.packedBytes = masks.packedBytes;
         this.patientCounts = masks.patientCounts;
+        this.isGreyInRgb = masks.isGreyInRgb;
+    }
+
+    /** Whether the run has colours, but none of the site's training images has any. */
+    public boolean isGreyInRgb() {
+        return isGreyInRgb;
     }
 
     private Crop whole() {

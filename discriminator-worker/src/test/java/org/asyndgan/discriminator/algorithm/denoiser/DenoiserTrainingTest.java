@@ -29,10 +29,14 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -40,11 +44,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DenoiserTrainingTest {
 
-    private static final RunSettings LONG_RUN = RUN.with(Map.of("draft.siteSteps", 400, "draft.width", 16));
+    private static final RunSettings LONG_RUN = RUN.with(Map.of("draft.siteSteps", 400));
 
     private final MemorySnapshots snapshots = new MemorySnapshots();
 
@@ -111,13 +116,14 @@ class DenoiserTrainingTest {
         var random = new SplittableRandom(1);
         try (SliceDenoiser denoiser = plan.open(data.means(), data.slices())) {
             for (int half = 0; half < 2; half++) {
-                var trainer = new DenoiserTrainer(denoiser.networks().get(half), DenoiserTrainer.SITE_MUON_RATE);
+                var trainer = new DenoiserTrainer(denoiser.networks().get(half), DenoiserTrainer.Rates.FINE_TUNING);
                 for (int step = 0; step < steps; step++) {
                     denoiser.learn(half, data.batch(half, random, false), data.classWeights(), random);
                     trainer.step((double) step / steps);
                 }
             }
-            return new ReconstructionAttack(plan.run(), denoiser, split, CopyFinder.forDrafts(plan.run(), plan.masks()))
+            return ReconstructionAttack.strongest(
+                            plan.run(), denoiser, split, CopyFinder.forDrafts(plan.run(), plan.masks()))
                     .check();
         }
     }
@@ -148,7 +154,7 @@ class DenoiserTrainingTest {
         TrainedDenoiser trained = training.passed().orElseThrow();
         assertThat(trained.steps()).isLessThan(training.maxSteps());
         assertThat(trained.keptStep()).isLessThan(trained.steps());
-        assertThat(trained.keptStep()).isGreaterThanOrEqualTo(trained.steps() - 100);
+        assertThat(trained.keptStep()).isGreaterThanOrEqualTo(Math.min(trained.steps() - 100, trained.steps() / 2));
         assertThat(trained.closest().get(0).correlation()).isLessThan(0.7);
     }
 
@@ -221,15 +227,14 @@ class DenoiserTrainingTest {
     }
 
     @Test
-    void hasTheSameHalvesInEveryRunAndLimitsTheWidth() {
+    void hasTheSameHalvesInEveryRun() {
         DenoiserPlan first = plan(RUN, patients(11));
-        DenoiserPlan second = plan(RUN.with(Map.of("seed", 2, "name", "other", "draft.width", 256)), patients(11));
+        DenoiserPlan second = plan(RUN.with(Map.of("seed", 2, "name", "other")), patients(11));
 
         assertThat(first.split().masksOf(0)).hasSizeBetween(5, 6);
         assertThat(Stream.of(0, 1).flatMap(half -> first.split().masksOf(half).stream()))
                 .containsExactlyInAnyOrderElementsOf(first.masks().ids());
         assertThat(second.split()).isEqualTo(first.split());
-        assertThat(second.architecture().width()).isEqualTo(64);
     }
 
     @Test
@@ -257,6 +262,42 @@ class DenoiserTrainingTest {
             assertThat(first).isNotEqualTo(second);
             assertThat(both.denoise(slice, new float[] {1}))
                     .isEqualTo(first.plus(1, second).times(0.5));
+        }
+    }
+
+    @Test
+    void bothHalvesStartFromThePretrainedWeights() {
+        DenoiserPlan plan = plan(RUN, patients(6));
+        var data = new DenoiserData(RUN, plan.masks(), plan.split());
+
+        try (SliceDenoiser denoiser = plan.open(data.means(), data.slices());
+                DenoisingNetwork pretrained = PretrainedWeights.builtIn().open(plan.architecture())) {
+            assertThat(denoiser.networks())
+                    .extracting(half -> half.parameters().checksum())
+                    .containsOnly(pretrained.parameters().checksum());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "0.1, false"})
+    void answersInGreyOnlyIfNoPatientHasAColour(double tintOfOne, boolean isGrey) {
+        RunSettings run = RUN.with("image.channels", List.of("R", "G", "B"));
+        List<TrainingSample> samples = new ArrayList<>();
+        for (TrainingSample grey : patients(6)) {
+            double tint = samples.size() == 5 ? tintOfOne : 0;
+            samples.add(grey.withImage(FloatTensor.generate(
+                    i -> grey.image().at(i % (SIDE * SIDE)) + (i < SIDE * SIDE ? tint : 0), 3, SIDE, SIDE)));
+        }
+        DenoiserPlan plan = plan(run, samples);
+        var data = new DenoiserData(run, plan.masks(), plan.split());
+
+        try (SliceDenoiser denoiser = plan.open(data.means(), data.slices())) {
+            FloatTensor noise =
+                    Diffusion.noise(new SplittableRandom(1), 1, 3, SIDE, SIDE).row(0);
+            FloatTensor answer =
+                    denoiser.denoise(List.of(denoiser.slices().all().get(0).withImage(noise)), new float[] {0.1f});
+
+            assertThat(Grey.isGrey(answer, 0)).isEqualTo(isGrey);
         }
     }
 

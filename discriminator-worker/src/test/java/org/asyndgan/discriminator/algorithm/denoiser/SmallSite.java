@@ -33,8 +33,6 @@ public final class SmallSite {
             2,
             "draft.unchecked",
             true,
-            "draft.width",
-            8,
             "draft.steps",
             10,
             "draft.siteSteps",

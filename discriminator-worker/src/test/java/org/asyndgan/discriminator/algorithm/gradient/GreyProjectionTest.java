@@ -9,6 +9,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,7 @@ class GreyProjectionTest {
         FloatTensor images = FloatTensor.of(new float[] {0.5f, 0.5f, 0.5f, 1, 0.25f, -0.5f}, 2, 3, 1, 1);
         FloatTensor gradient = FloatTensor.of(new float[] {3, 0, 0, 1, 2, 3}, 2, 3, 1, 1);
 
-        assertThat(GreyProjection.forward(images).toArray()).containsExactly(0.5f, 0.5f, 0.5f, 0.25f, 0.25f, 0.25f);
+        assertThat(Grey.of(images).toArray()).containsExactly(0.5f, 0.5f, 0.5f, 0.25f, 0.25f, 0.25f);
         // The second image has a tint of ±0.75, which adds 2 · 100 · ±0.75 / 6 = ±25.
         assertThat(GreyProjection.backward(images, gradient).toArray()).containsExactly(1, 1, 1, 27, 2, -23);
     }

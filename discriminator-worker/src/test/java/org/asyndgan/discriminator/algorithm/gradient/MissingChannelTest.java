@@ -123,8 +123,7 @@ class MissingChannelTest {
 
     @Test
     void theDenoiserIgnoresTheMissingChannelAndFixesABlackOutside() {
-        RunSettings run =
-                RUN.with(Map.of("image.body", true, "draft.unchecked", true, "draft.width", 4, "draft.siteSteps", 3));
+        RunSettings run = RUN.with(Map.of("image.body", true, "draft.unchecked", true, "draft.siteSteps", 3));
         try (LocalSite opened = open(run)) {
             LocalSite site = opened.with(opened.denoiserPlan().with(new DenoiserGuard(2, true)));
             assertThat(site.trainDenoiser().verdict()).isEqualTo(DenoiserVerdict.PASSED);

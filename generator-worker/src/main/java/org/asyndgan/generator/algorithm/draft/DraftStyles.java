@@ -50,7 +50,8 @@ public record DraftStyles(
                 means,
                 hasBodies.test(site),
                 hasBodies.test(site) && own.isBackgroundBlack(),
-                hasContext.test(site));
+                hasContext.test(site),
+                run.isRgb() && own.isGrey());
     }
 
     public boolean hasAnswersFor(int classIndex, Set<SiteId> among) {

@@ -2,6 +2,7 @@ package org.asyndgan.generator.algorithm.draft;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,10 +22,12 @@ import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.diffusion.NoisyBatch;
 import org.asyndgan.protocol.BatchId;
@@ -41,8 +44,9 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  *
  * <p>A draft batch holds noisy synthetic images x. Site j answers with D_j(x), its frozen denoiser's estimate of the
  * clean images. By Tweedie's formula, D_j(x) − x is the gradient of the site's log density at x, scaled by the noise's
- * covariance. An answer has two uses: it moves its images one round towards the site's distribution, and it is a
- * target for the draft network, which minimises the weighted squared difference to D_j(x) in site j's style.
+ * covariance. The centre strengthens the answer by {@link Guidance}. The result G_j(x) has two uses: it moves its
+ * images one round towards the site's distribution, and it is a target for the draft network, which minimises the weighted
+ * squared difference to G_j(x) in site j's style. So the draft network needs no guidance when it samples.
  *
  * <p>An answer does not depend on the draft network's weights, so it never goes stale. Each site has its own part of the
  * buffer, so the network keeps the style of a site that is away. Not thread-safe.
@@ -61,11 +65,15 @@ public final class DraftTraining {
     /** An answer is clipped to this many σ around its image, which bounds a hostile site's loss at low noise levels. */
     private static final float MAX_DEVIATIONS = 6;
 
+    /** The 8-bit rounding of a grey answer can move two of its channels by one level each. */
+    private static final double GREY_TOLERANCE = 2.01 / 127;
+
     private final RunSettings run;
     private final MaskLibrary masks;
     private final Seed seed;
     private final int batchSize;
     private final DenoisingNetwork network;
+    private final DenoisingNetwork pretrained;
     private final DenoiserTrainer trainer;
     private final Map<SiteId, SiteAnswers> sites = new TreeMap<>();
 
@@ -74,14 +82,19 @@ public final class DraftTraining {
 
     private OptionalDouble loss = OptionalDouble.empty();
 
-    /** Starts from the network's current weights. The caller closes the network. */
-    public DraftTraining(RunSettings run, MaskLibrary masks, DenoisingNetwork network) {
+    /**
+     * Starts from the network's current weights. The caller closes both networks.
+     *
+     * @param pretrained keeps the pre-trained weights, for the guidance
+     */
+    public DraftTraining(RunSettings run, MaskLibrary masks, DenoisingNetwork network, DenoisingNetwork pretrained) {
         this.run = run;
         this.masks = masks;
         this.seed = new Seed(run.seed()).at("draft");
         this.batchSize = run.draftBatchShape()[0];
         this.network = network;
-        this.trainer = new DenoiserTrainer(network, DenoiserTrainer.CENTRE_MUON_RATE);
+        this.pretrained = pretrained;
+        this.trainer = new DenoiserTrainer(network, DenoiserTrainer.Rates.FINE_TUNING);
     }
 
     /** About the largest number of buffered answers and sampling chains. */
@@ -167,12 +180,17 @@ public final class DraftTraining {
         List<NoisySample> answered = IntStream.range(0, chains.size())
                 .mapToObj(row -> chains.get(row).withDenoised(bounded(answer.row(row), chains.get(row))))
                 .toList();
+        answered.forEach(one -> site.sums.add(one.mask().labels(), masks.hasBodies(batch.site()), one.denoised()));
+        if (run.isRgb() && !Grey.isGrey(answer, GREY_TOLERANCE)) {
+            site.sums = site.sums.withColour();
+        }
+        DraftStyle style = styles().own(batch.site(), shares.keySet());
+        List<NoisySample> guided = guided(answered, style);
         if (!answer.isAllNaN()) {
-            site.remember(answered, masks.hasBodies(batch.site()), (int)
-                    Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
+            site.remember(guided, (int) Math.max(MIN_BUFFER_PER_SITE, BUFFER * shares.get(batch.site())));
         }
         SplittableRandom random = random("fold", batch);
-        site.idle.addAll(advance(chains, answered, styles().own(batch.site(), shares.keySet()), random));
+        site.idle.addAll(advance(chains, guided, style, random));
         for (int i = 0; i < UPDATES_PER_ANSWER; i++) {
             update(shares.keySet(), progress, random);
         }
@@ -187,6 +205,15 @@ public final class DraftTraining {
             values[i] = Math.max(image.at(i) - limit, Math.min(image.at(i) + limit, values[i]));
         }
         return FloatTensor.adopt(values, answer.shape());
+    }
+
+    private List<NoisySample> guided(List<NoisySample> answered, DraftStyle style) {
+        FloatTensor unguided = NoisySample.stack(answered, NoisySample::denoised);
+        NoisyBatch input = inputOf(answered, Collections.nCopies(answered.size(), style));
+        FloatTensor guided = Guidance.DEFAULT.apply(unguided, () -> style.inOwnColours(pretrained.denoise(input)));
+        return IntStream.range(0, answered.size())
+                .mapToObj(row -> answered.get(row).withDenoised(guided.row(row)))
+                .toList();
     }
 
     /** Returns the chains at their next noise level, without those that are finished. */

@@ -12,7 +12,7 @@ import org.asyndgan.protocol.NoiseLevel;
  *
  * @param mask that of {@code use}, which all samples of a chain share
  * @param image x, [C, H, W], with exactly the values that the site receives
- * @param denoised [C, H, W]. In the buffer it is the answer D(x), and NaN where the site knows nothing. In a chain that
+ * @param denoised [C, H, W]. In the buffer it is the guided answer G(x), and NaN where the site knows nothing. In a chain that
  *     awaits its answer, it is the answer of the previous round
  */
 record NoisySample(MaskUse use, DraftMask mask, NoiseLevel level, FloatTensor image, FloatTensor denoised) {

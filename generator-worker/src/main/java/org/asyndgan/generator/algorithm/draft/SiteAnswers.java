@@ -22,7 +22,7 @@ final class SiteAnswers {
     /** The latest answers, oldest first. */
     final List<NoisySample> buffer = new ArrayList<>();
 
-    final IntensitySums sums;
+    IntensitySums sums;
 
     SiteAnswers(IntensitySums sums) {
         this.sums = sums;
@@ -40,9 +40,8 @@ final class SiteAnswers {
         open.put(sequence, chains);
     }
 
-    /** Adds answers to the buffer and the mean intensities, and forgets the oldest beyond {@code capacity}. */
-    void remember(List<NoisySample> answers, boolean hasBodies, int capacity) {
-        answers.forEach(answer -> sums.add(answer.mask().labels(), hasBodies, answer.denoised()));
+    /** Adds answers to the buffer, and forgets the oldest beyond {@code capacity}. */
+    void remember(List<NoisySample> answers, int capacity) {
         buffer.addAll(answers);
         buffer.subList(0, Math.max(0, buffer.size() - capacity)).clear();
     }

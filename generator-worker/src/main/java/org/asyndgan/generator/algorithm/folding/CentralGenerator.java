@@ -435,7 +435,7 @@ public final class CentralGenerator implements AutoCloseable {
         }
     }
 
-    /** The draft's training, and a second network with its averaged weights, which samples the drafts. */
+    /** The draft's training, the pre-trained network that guides it, and one with its averaged weights, which samples. */
     private final class Drafts {
 
         final DraftTraining training;
@@ -443,15 +443,16 @@ public final class CentralGenerator implements AutoCloseable {
 
         private final DenoisingNetwork network = DraftStyle.network(run).orElseThrow();
         private final DenoisingNetwork sampler = DraftStyle.network(run).orElseThrow();
+        private final DenoisingNetwork pretrained = DraftStyle.network(run).orElseThrow();
         private final DraftPool pool = new DraftPool(run, masks, sampler);
 
         Drafts() {
-            Map<String, FloatTensor> pretrained =
+            Map<String, FloatTensor> initial =
                     initialWeights.map(NetworkFile::draftTensors).orElse(Map.of());
-            if (!pretrained.isEmpty()) {
-                StateDictionary.assign(network.parameters(), pretrained);
+            if (!initial.isEmpty()) {
+                StateDictionary.assign(network.parameters(), initial);
             }
-            training = new DraftTraining(run, masks, network);
+            training = new DraftTraining(run, masks, network, pretrained);
         }
 
         DenoisingNetwork sampler() {
@@ -471,6 +472,7 @@ public final class CentralGenerator implements AutoCloseable {
         void close() {
             network.close();
             sampler.close();
+            pretrained.close();
         }
     }
 }

@@ -38,7 +38,7 @@ public final class GeneratorMemory {
                 .orElse(generator);
     }
 
-    /** One network trains and one samples. The buffer is freed before the pool of drafts fills, and is the larger. */
+    /** One network trains, one guides and one samples. The buffer is freed before the pool of drafts fills, and is the larger. */
     private static MemoryEstimate ofDraft(Denoiser draft, RunSettings run, int sites) {
         long pixels = (long) run.draftSize() * run.draftSize();
         long image = pixels * run.channels() * Float.BYTES;
@@ -47,7 +47,10 @@ public final class GeneratorMemory {
         // time.
         long buffer = DraftTraining.maxSamples(sites) * (pixels + context + 3 * image);
         MemoryEstimate network = draftNetwork(draft, run);
-        return network.plus(network).plus(draft.memoryOfVersions(DRAFT_VECTORS)).plusImages(buffer);
+        return network.plus(network)
+                .plus(network)
+                .plus(draft.memoryOfVersions(DRAFT_VECTORS))
+                .plusImages(buffer);
     }
 
     private static MemoryEstimate draftNetwork(Denoiser draft, RunSettings run) {

@@ -63,7 +63,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
         }
     }
 
-    /** Creates a run's networks with random weights. The caller closes the result. */
+    /** Creates a run's networks with their initial weights. The caller closes the result. */
     public static CaseRenderer open(RunSettings run) {
         return open(run, NoiseSchedule.DEFAULT);
     }
@@ -141,9 +141,10 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
 
     /** Returns the finished image [C, H, W] in [-1, 1] for the condition of a whole mask. */
     public FloatTensor image(Condition condition, LabelMap mask, Style style) {
-        FloatTensor image = network.forward(run.generatorNetwork().inputs(condition), condition.seed())
+        FloatTensor refined = network.forward(run.generatorNetwork().inputs(condition), condition.seed())
                 .get(GeneratorArchitecture.IMAGE)
                 .row(0);
+        FloatTensor image = style.draft().inOwnColours(refined);
         return style.hasBodies() ? style.withBlackBackground(BodyMask.withCleanBackground(image, mask), mask) : image;
     }
 

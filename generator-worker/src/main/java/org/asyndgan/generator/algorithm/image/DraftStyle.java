@@ -3,13 +3,14 @@ package org.asyndgan.generator.algorithm.image;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.BodyMeans;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -20,15 +21,22 @@ import org.asyndgan.protocol.RunSettings;
  * @param hasBodies whether the site's masks have the body class, so that class 0 is the air around the patient
  * @param isBackgroundBlack whether that air is always -1
  * @param hasContext whether the site has shared the order of its slices; if not, its denoiser has seen no context
+ * @param isGrey whether the run has colours, but none of the site's answers had any
  */
 public record DraftStyle(
-        int index, int channels, List<Float> means, boolean hasBodies, boolean isBackgroundBlack, boolean hasContext) {
+        int index,
+        int channels,
+        List<Float> means,
+        boolean hasBodies,
+        boolean isBackgroundBlack,
+        boolean hasContext,
+        boolean isGrey) {
 
     /** The rows of the site embedding. Further sites share a row, and differ only in their means. */
     public static final int COUNT = 64;
 
     /** The style in a run without a draft. */
-    public static final DraftStyle NONE = new DraftStyle(0, 0, List.of(), false, false, false);
+    public static final DraftStyle NONE = new DraftStyle(0, 0, List.of(), false, false, false, false);
 
     public DraftStyle {
         means = List.copyOf(means);
@@ -37,23 +45,23 @@ public record DraftStyle(
     /** The architecture of a run's draft network; empty unless its generator is a refiner. */
     public static Optional<Denoiser> architecture(RunSettings run) {
         return run.generator().kind() == GeneratorKind.REFINER
-                ? Optional.of(new Denoiser(
-                        run.channels(),
-                        run.classLayout().labelledClasses(),
-                        COUNT,
-                        run.draft().width()))
+                ? Optional.of(new Denoiser(run.channels(), run.classLayout().labelledClasses(), COUNT))
                 : Optional.empty();
     }
 
-    /** A run's draft network, initialised from its seed. The caller closes it. */
+    /** A run's draft network, with the pre-trained weights. The caller closes it. */
     public static Optional<DenoisingNetwork> network(RunSettings run) {
-        long seed = new Seed(run.seed()).at("draft weights").value();
-        return architecture(run).map(draft -> new DenoisingNetwork(draft, seed));
+        return architecture(run).map(draft -> PretrainedWeights.builtIn().open(draft));
     }
 
     public BodyMeans bodyMeans() {
         return new BodyMeans(
                 FloatTensor.generate(means::get, BodyMeans.REGIONS, channels), hasBodies, isBackgroundBlack);
+    }
+
+    /** Removes the colour from images [C, H, W] or [B, C, H, W] if this style has none. */
+    public FloatTensor inOwnColours(FloatTensor images) {
+        return isGrey ? Grey.of(images) : images;
     }
 
     /**

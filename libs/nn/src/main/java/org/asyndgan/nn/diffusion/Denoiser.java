@@ -20,17 +20,22 @@ import org.asyndgan.nn.network.Architecture;
  * <p>It works on the residual r = x − μ, where μ is the image of {@link BodyMeans}. Per pixel it predicts a clean residual c
  * and a weight t in (0, 1) for the noisy one: D(x) = μ + (1 − t) · 0.2 c + t · r. Run it with {@link DenoisingNetwork}.
  *
+ * <p>The network sees and predicts the {@link #cosines cosine transform} of the channels: first their mean, and then their
+ * differences. The first component is thus a grey image for any C, and t can pass brightness while it removes coloured noise.
+ *
  * <p>Only the first convolution sees the labels. A direct path to the output would copy their exact outline into the image.
  *
  * @param channels image channels, C
  * @param labels the number of labelled classes, which are the last channels of a mask
  * @param styles entries of the site embedding; 1 at a site
- * @param width channels of the first level
  */
-public record Denoiser(int channels, int labels, int styles, int width) implements Architecture {
+public record Denoiser(int channels, int labels, int styles) implements Architecture {
 
     /** Height and width must be multiples of this. */
     public static final int SIZE_MULTIPLE = 16;
+
+    /** The most image channels that the {@link PretrainedWeights} cover. */
+    public static final int MAX_CHANNELS = 8;
 
     static final String DENOISED = "denoised";
 
@@ -45,8 +50,11 @@ public record Denoiser(int channels, int labels, int styles, int width) implemen
     private static final String TRUST_OFFSET = "trustOffset";
     private static final String MEANS = "means";
     private static final String FREE = "free";
+    private static final String TO_CHANNELS = "toChannels";
 
-    private static final String HEAD = "head";
+    /** The number of feature maps at each level. */
+    private static final int[] WIDTHS = {32, 52, 72, 80};
+
     private static final int EMBEDDING = 64;
     private static final int FREQUENCIES = 8;
     private static final int CONTEXT_MAPS = 3;
@@ -60,9 +68,9 @@ public record Denoiser(int channels, int labels, int styles, int width) implemen
     private static final double HALF_TRUST_SIGMA = 0.06;
 
     public Denoiser {
-        if (channels < 1 || labels < 1 || styles < 1 || width < 1) {
-            throw new IllegalArgumentException("A denoiser needs at least 1 of each, but has " + channels
-                    + " channels, " + labels + " labels, " + styles + " styles and width " + width);
+        if (channels < 1 || channels > MAX_CHANNELS || labels < 1 || styles < 1) {
+            throw new IllegalArgumentException("A denoiser needs 1 to " + MAX_CHANNELS + " channels, a label and a"
+                    + " style, but has " + channels + " channels, " + labels + " labels and " + styles + " styles");
         }
     }
 
@@ -82,10 +90,15 @@ public record Denoiser(int channels, int labels, int styles, int width) implemen
         Value embedding = style.plus(level);
 
         Value place = graph.input(POSITION, 2).concat(graph.input(CONTEXT, CONTEXT_MAPS));
-        Value hidden = unet(features.concat(graph.input(LABELS, labels)).concat(place), embedding);
-        Value head =
-                conv(hidden, HEAD, Geometry.same(width, 8 * channels, 3), 0, 0).pixelShuffle();
-        Value mix = linear(embedding, "mix", 2 * channels * features.channels(), 0);
+        Deque<Value> levels =
+                encode(features.concat(graph.input(LABELS, labels)).concat(place), embedding);
+        Value summary = linear(levels.element().globalAveragePool(), "context", EMBEDDING, 1)
+                .activate(Activation.TANH);
+        Value decoderEmbedding = summary.times(0.5f).plus(embedding);
+        Value hidden = decode(levels, decoderEmbedding);
+        Value head = conv(hidden, "head", Geometry.same(hidden.channels(), 8 * channels, 3), 0, 0)
+                .pixelShuffle();
+        Value mix = linear(decoderEmbedding, "mix", 2 * channels * features.channels(), 0);
         Value prediction = head.plus(features.mixChannels(mix.times(0.3f)));
 
         Value clean = prediction.slice(0, channels).times(SPREAD);
@@ -93,27 +106,30 @@ public record Denoiser(int channels, int labels, int styles, int width) implemen
                 .slice(channels, 2 * channels)
                 .plus(graph.vectorInput(TRUST_OFFSET, channels))
                 .activate(Activation.SIGMOID);
-        Value residual =
+        Value components =
                 graph.input(RESIDUAL, channels).minus(clean).times(trust).plus(clean);
+        Value residual = components.mixChannels(graph.vectorInput(TO_CHANNELS, channels * channels));
         graph.output(DENOISED, residual.times(graph.input(FREE, channels)).plus(graph.input(MEANS, channels)));
     }
 
-    /** Returns {@code width} maps at half the input's size. The decoder also sees the mean of the coarsest level. */
-    private Value unet(Value input, Value embedding) {
-        int[] widths = {width, width * 3 / 2 + 4, 2 * width + 8, 2 * width + 16};
-        Deque<Value> skips = new ArrayDeque<>();
-        Value x = conv(input, "stem", Geometry.strided(input.channels(), width, 4, 2, 1), 1, 1);
-        x = block(x, "encoder.0", embedding);
-        for (int depth = 1; depth < widths.length; depth++) {
-            skips.push(x);
-            x = conv(x, "down." + (depth - 1), Geometry.strided(x.channels(), widths[depth], 2, 2, 0), 1, 1);
-            x = block(x, "encoder." + depth, embedding);
+    /** Returns the feature maps of each level, the coarsest first. The finest has half the input's size. */
+    private static Deque<Value> encode(Value input, Value embedding) {
+        Deque<Value> levels = new ArrayDeque<>();
+        Value x = conv(input, "stem", Geometry.strided(input.channels(), WIDTHS[0], 4, 2, 1), 1, 1);
+        levels.push(block(x, "encoder.0", embedding));
+        for (int depth = 1; depth < WIDTHS.length; depth++) {
+            var geometry = Geometry.strided(WIDTHS[depth - 1], WIDTHS[depth], 2, 2, 0);
+            x = conv(levels.element(), "down." + (depth - 1), geometry, 1, 1);
+            levels.push(block(x, "encoder." + depth, embedding));
         }
-        Value summary = linear(x.globalAveragePool(), "context", EMBEDDING, 1).activate(Activation.TANH);
-        Value decoderEmbedding = summary.times(0.5f).plus(embedding);
-        for (int depth = widths.length - 2; depth >= 0; depth--) {
-            x = linear(x, "up." + depth, widths[depth], 1).upsample().plus(skips.pop());
-            x = block(x, "decoder." + depth, decoderEmbedding);
+        return levels;
+    }
+
+    private static Value decode(Deque<Value> levels, Value embedding) {
+        Value x = levels.pop();
+        for (int depth = WIDTHS.length - 2; depth >= 0; depth--) {
+            x = linear(x, "up." + depth, WIDTHS[depth], 1).upsample().plus(levels.pop());
+            x = block(x, "decoder." + depth, embedding);
         }
         return x;
     }
@@ -146,8 +162,11 @@ public record Denoiser(int channels, int labels, int styles, int width) implemen
             throw new IllegalArgumentException(
                     "The denoiser was given " + images + "; height and width must be multiples of " + SIZE_MULTIPLE);
         }
-        float[] sigmas = batch.sigmas();
-        FloatTensor residual = images.plus(-1, batch.means());
+        FloatTensor cosines = cosines();
+        FloatTensor residual = Diffusion.mixed(images.plus(-1, batch.means()), cosines.times(1.0 / channels));
+        float[] sigmas = FloatTensor.of(batch.sigmas(), size)
+                .times(1 / Math.sqrt(channels))
+                .toArray();
         FloatTensor free = free(batch);
         return NamedTensors.of(RESIDUAL, residual)
                 .with(NORMALIZED, normalized(residual, free, sigmas))
@@ -159,7 +178,25 @@ public record Denoiser(int channels, int labels, int styles, int width) implemen
                 .with(STYLE, oneHot(batch.styles()))
                 .with(TRUST_OFFSET, FloatTensor.generate(i -> trustOffset(sigmas[i / channels]), size, channels, 1, 1))
                 .with(MEANS, batch.means())
-                .with(FREE, free);
+                .with(FREE, free)
+                .with(
+                        TO_CHANNELS,
+                        FloatTensor.generate(i -> cosines.at(i % cosines.size()), size, cosines.size(), 1, 1));
+    }
+
+    /**
+     * Returns the weight of each component in each channel, [C, C]: the DCT-II basis, scaled so that component 0 has the
+     * weight 1. Its transpose, divided by C, is its inverse. Independent noise σ in the channels is σ / √C in the components.
+     */
+    private FloatTensor cosines() {
+        return FloatTensor.generate(
+                i -> i % channels == 0
+                        ? 1
+                        : Math.sqrt(2)
+                                * StrictMath.cos(
+                                        Math.PI * (Math.floorDiv(i, channels) + 0.5) * (i % channels) / channels),
+                channels,
+                channels);
     }
 
     /** Returns 1 − fixed, repeated for each channel. */

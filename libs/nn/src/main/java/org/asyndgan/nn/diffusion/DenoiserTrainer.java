@@ -12,23 +12,15 @@ import org.asyndgan.nn.network.Parameters;
 /**
  * Optimises a denoiser with {@link Muon} for the inner convolutions and Adam for the rest, and averages its weights.
  *
- * <p>The gradient is clipped to norm 1. The learning rates rise linearly over the first 30 steps, and fall linearly to
+ * <p>The gradient is clipped to norm 1. The learning rates rise linearly at first, and fall linearly to
  * 0 over the last two thirds of the training. Not thread-safe.
  */
 public final class DenoiserTrainer {
 
-    /** Muon's peak learning rate for real images. */
-    public static final double SITE_MUON_RATE = 0.015;
-
-    /** Muon's peak learning rate for the sites' answers. */
-    public static final double CENTRE_MUON_RATE = 0.01;
-
     /** The weights of the convolutions on feature maps, other than the output layer. */
     private static final String INNER_CONVOLUTIONS = "(stem|down\\.\\d|up\\.\\d|.*\\.first|.*\\.second)\\.weight";
 
-    private static final double ADAM_RATE = 2e-3;
     private static final AdamSettings ADAM = new AdamSettings(0.9, 0.99, 1e-8);
-    private static final double WARM_UP_STEPS = 30;
 
     /** The share of the steps so far that the average spans. Early weights change too fast to be averaged for longer. */
     private static final double AVERAGED_SHARE = 0.125;
@@ -41,14 +33,21 @@ public final class DenoiserTrainer {
     private static final String SECOND_MOMENT = "adam.second-moment";
 
     private final Parameters parameters;
+    private final Rates rates;
     private final Muon optimizer;
     private StoredVector average;
     private long steps;
 
     /** Trains a network that stays open; the caller closes it. */
-    public DenoiserTrainer(DenoisingNetwork network, double muonRate) {
+    public DenoiserTrainer(DenoisingNetwork network, Rates rates) {
         this.parameters = network.parameters();
-        var muon = new MuonSettings(INNER_CONVOLUTIONS, muonRate / ADAM_RATE, ADAM.beta1(), /* isNesterov= */ true, 0);
+        this.rates = rates;
+        var muon = new MuonSettings(
+                INNER_CONVOLUTIONS,
+                rates.muon() / rates.adam(),
+                ADAM.beta1(),
+                /* isNesterov= */ true,
+                rates.weightDecay());
         this.optimizer = new Muon(parameters, muon, ADAM);
         this.average = parameters.stored();
     }
@@ -68,8 +67,8 @@ public final class DenoiserTrainer {
             return norm;
         }
         steps++;
-        double schedule = Math.min(1, Math.min(steps / WARM_UP_STEPS, 1.5 * (1 - progress)));
-        optimizer.step(schedule * ADAM_RATE);
+        double schedule = Math.min(1, Math.min((double) steps / rates.warmUpSteps(), 1.5 * (1 - progress)));
+        optimizer.step(schedule * rates.adam());
         try (StoredVector latest = parameters.stored()) {
             average.updateAverage(latest, 1 - 1 / Math.min(1 + AVERAGED_SHARE * (steps - 1), MAX_AVERAGED_STEPS));
         }
@@ -106,5 +105,20 @@ public final class DenoiserTrainer {
         average.close();
         average = parameters.store(tensors.apply(AVERAGE).clone());
         steps = savedSteps;
+    }
+
+    /**
+     * The peak learning rates of a training.
+     *
+     * @param warmUpSteps the steps until the peak, at least 1
+     * @param weightDecay of the tensors that Muon trains; see {@link MuonSettings}
+     */
+    public record Rates(double muon, double adam, int warmUpSteps, double weightDecay) {
+
+        /** For drawn images, from random weights. */
+        public static final Rates PRETRAINING = new Rates(0.01, 2e-3, 30, 0.03);
+
+        /** For a site's images and for its answers, from the {@link PretrainedWeights}. */
+        public static final Rates FINE_TUNING = new Rates(0.01, 2e-3, 8, 0);
     }
 }

@@ -63,13 +63,17 @@ public final class DenoisingNetwork implements AutoCloseable {
     private static FloatTensor withLevelWeights(float[] weights, NoisyBatch batch) {
         int length = weights.length / batch.size();
         for (int row = 0; row < batch.size(); row++) {
-            float sigma = batch.sigmas()[row];
-            float levelWeight = 1 / (sigma * sigma) + MIN_LEVEL_WEIGHT;
+            float levelWeight = levelWeight(batch.sigmas()[row]);
             for (int i = row * length; i < (row + 1) * length; i++) {
                 weights[i] *= levelWeight;
             }
         }
         return FloatTensor.adopt(weights, batch.images().shape());
+    }
+
+    /** The weight of the squared error at a noise level, 1 / σ² + 6.25. */
+    public static float levelWeight(float sigma) {
+        return 1 / (sigma * sigma) + MIN_LEVEL_WEIGHT;
     }
 
     public Denoiser architecture() {

@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The denoiser, its training and its sampler against PyTorch: src/test/golden/denoiser.py computed the numbers. */
 class DenoiserGoldenTest {
 
-    private static final int[] SHAPE = {2, 2, 16, 32};
+    private static final int[] SHAPE = {2, 3, 16, 32};
     private static final int CLASSES = 3;
     private static final int PLANE = 16 * 32;
-    private static final int STORED_STRIDE = 23;
+    private static final int STORED_STRIDE = 211;
     private static final int[] STYLES = {1, 0};
     private static final float[] SIGMAS = {0.08f, 1.5f};
     private static final BodyMeans MEANS =
-            new BodyMeans(FloatTensor.of(new float[] {-1, -1, 0.3f, -0.2f}, 2, 2), true, true);
+            new BodyMeans(FloatTensor.of(new float[] {-1, -1, -1, 0.3f, -0.2f, 0.1f}, 2, 3), true, true);
 
     private final FloatTensor draws = uniform(2, 0, 2, PLANE);
     private final FloatTensor masks = FloatTensor.generate(
@@ -37,7 +37,7 @@ class DenoiserGoldenTest {
     private final FloatTensor clean = uniform(2, 1, SHAPE);
     private final NoisyBatch batch = NoisyBatch.ofMeans(masks, uniform(2, 3, 2, 3, 16, 32), STYLES, MEANS)
             .with(Diffusion.addNoise(clean, SIGMAS, uniform(2, 2, SHAPE)), SIGMAS);
-    private final DenoisingNetwork network = new DenoisingNetwork(new Denoiser(2, 1, 2, 4), 1);
+    private final DenoisingNetwork network = new DenoisingNetwork(new Denoiser(3, 1, 2), 1);
     private Map<String, FloatTensor> golden;
 
     @BeforeEach
@@ -47,7 +47,7 @@ class DenoiserGoldenTest {
         var weights = new TreeMap<>(StateDictionary.of(network.parameters()));
         int stream = 0;
         for (Map.Entry<String, FloatTensor> tensor : weights.entrySet()) {
-            tensor.setValue(uniform(1, stream++, tensor.getValue().shape()).times(0.15));
+            tensor.setValue(uniform(1, stream++, tensor.getValue().shape()).times(0.06));
         }
         StateDictionary.assign(network.parameters(), weights);
     }
@@ -98,7 +98,7 @@ class DenoiserGoldenTest {
     @Test
     void trains() {
         float[] initial = network.parameters().values();
-        var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+        var trainer = new DenoiserTrainer(network, DenoiserTrainer.Rates.PRETRAINING);
 
         for (int step = 0; step < golden.get("losses").size(); step++) {
             assertThat(accumulateGradients()).isCloseTo(golden.get("losses").at(step), withinPercentage(0.01));

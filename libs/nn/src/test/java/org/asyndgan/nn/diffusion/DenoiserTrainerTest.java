@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DenoiserTrainerTest {
 
-    private static final Denoiser SMALL = new Denoiser(1, 1, 1, 4);
+    private static final Denoiser SMALL = new Denoiser(1, 1, 1);
     private static final FloatTensor ONES = FloatTensor.generate(i -> 1, 2, 1, 16, 16);
     private static final FloatTensor STRIPES = FloatTensor.generate(i -> i % 2 - 0.5, ONES.shape());
     private static final BodyMeans MEANS = new BodyMeans(FloatTensor.zeros(2, 1), false, false);
@@ -22,8 +22,8 @@ class DenoiserTrainerTest {
     void resumesBitForBit() {
         try (var original = new DenoisingNetwork(SMALL, 1);
                 var resumed = new DenoisingNetwork(SMALL, 2)) {
-            var first = new DenoiserTrainer(original, DenoiserTrainer.SITE_MUON_RATE);
-            var second = new DenoiserTrainer(resumed, DenoiserTrainer.SITE_MUON_RATE);
+            var first = new DenoiserTrainer(original, DenoiserTrainer.Rates.PRETRAINING);
+            var second = new DenoiserTrainer(resumed, DenoiserTrainer.Rates.PRETRAINING);
             trainUntil(3, original, first);
             second.restore(first.steps(), first.state()::get);
 
@@ -39,7 +39,7 @@ class DenoiserTrainerTest {
     @Test
     void theAverageKeepsUpWithAShortTraining() {
         try (var network = new DenoisingNetwork(SMALL, 1)) {
-            var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+            var trainer = new DenoiserTrainer(network, DenoiserTrainer.Rates.PRETRAINING);
             int count = network.parameters().count();
             FloatTensor initial = FloatTensor.adopt(network.parameters().values(), count);
 
@@ -56,7 +56,7 @@ class DenoiserTrainerTest {
     @Test
     void leavesTheWeightsAloneIfTheGradientIsNotFinite() {
         try (var network = new DenoisingNetwork(SMALL, 1)) {
-            var trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+            var trainer = new DenoiserTrainer(network, DenoiserTrainer.Rates.PRETRAINING);
             float[] before = network.parameters().values();
             network.accumulateGradients(batch(0), STRIPES.times(Double.NaN), ONES);
 
@@ -81,13 +81,13 @@ class DenoiserTrainerTest {
 
     @Test
     void startsFromPyTorchsInitialisationWithASilentHead() {
-        try (var network = new DenoisingNetwork(new Denoiser(1, 2, 8, 16), 1)) {
+        try (var network = new DenoisingNetwork(new Denoiser(1, 2, 8), 1)) {
             Map<String, FloatTensor> weights = StateDictionary.of(network.parameters());
 
-            // Uniform in ±1 / √(9 · 16) has the deviation 1 / (12 · √3) = 0.0481.
-            assertThat(deviation(weights.get("encoder.0.first.weight"))).isCloseTo(0.0481, within(0.002));
-            assertThat(deviation(weights.get("encoder.0.second.weight"))).isCloseTo(0.00481, within(0.0002));
-            assertThat(deviation(weights.get("encoder.0.second.bias"))).isCloseTo(0.0481, within(0.02));
+            // Uniform in ±1 / √(9 · 32) has the deviation 1 / √(3 · 288) = 0.0340.
+            assertThat(deviation(weights.get("encoder.0.first.weight"))).isCloseTo(0.0340, within(0.002));
+            assertThat(deviation(weights.get("encoder.0.second.weight"))).isCloseTo(0.00340, within(0.0002));
+            assertThat(deviation(weights.get("encoder.0.second.bias"))).isCloseTo(0.0340, within(0.02));
             assertThat(deviation(weights.get("style.weight"))).isCloseTo(0.1, within(0.01));
             assertThat(weights.get("head.weight").norm()).isZero();
             assertThat(weights.get("mix.bias").norm()).isZero();

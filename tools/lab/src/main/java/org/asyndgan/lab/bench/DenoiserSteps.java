@@ -29,8 +29,8 @@ final class DenoiserSteps {
 
     DenoiserSteps(Size size) {
         int side = size.side();
-        network = new DenoisingNetwork(new Denoiser(size.channels(), CLASSES - 1, 1, size.width()), 1);
-        trainer = new DenoiserTrainer(network, DenoiserTrainer.SITE_MUON_RATE);
+        network = new DenoisingNetwork(new Denoiser(size.channels(), CLASSES - 1, 1), 1);
+        trainer = new DenoiserTrainer(network, DenoiserTrainer.Rates.FINE_TUNING);
         images = Diffusion.noise(random, size.batch(), size.channels(), side, side)
                 .clipped();
         masks = EngineSteps.masks(size, CLASSES);

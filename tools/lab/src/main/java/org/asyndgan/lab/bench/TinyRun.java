@@ -35,7 +35,7 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties, 
     static TinyRun of(Path root, String name, FoldMode mode, long steps, Map<String, String> properties) {
         RunSettings settings = RunSettings.DEFAULT
                 .with(Map.of("name", name, "mode", mode, "steps", steps, "batchSize", 2, "image.size", 16))
-                .with(Map.of("draft.unchecked", true, "draft.width", 4, "draft.siteSteps", DENOISER_STEPS))
+                .with(Map.of("draft.unchecked", true, "draft.siteSteps", DENOISER_STEPS))
                 .with(Map.of("generator.width", 4, "generator.blocks", 1, "generator.dropout", 0.5))
                 .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
                 .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))

@@ -4,19 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.cli.attack.DenoiserAttacks;
+import org.asyndgan.cli.attack.DenoiserReconstruction;
+import org.asyndgan.cli.attack.Reconstruction;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
@@ -47,8 +49,8 @@ final class DenoiserTrial {
 
     static final String HEADER =
             """
-| case | patients counted | verdicts (kept step) | mean of four | without noise | paired queries | means of four that the copy check finds |
-| --- | --- | --- | --- | --- | --- | --- |""";
+| case | patients counted | verdicts (kept step) | largest gap of any attack | means of four that the copy check finds |
+| --- | --- | --- | --- | --- |""";
 
     private static final int PATIENTS = 10;
     private static final int FRAMES = 12;
@@ -112,15 +114,17 @@ final class DenoiserTrial {
             }
         }
         DenoiserAttacks pooled = DenoiserAttacks.pooled(attacks);
-        String gaps = pooled.reconstructions().stream()
-                .map(one -> attacks.isEmpty() ? "no answer" : one.correlations().difference())
-                .collect(Collectors.joining(" | "));
+        String gap = pooled.reconstructions().stream()
+                .map(DenoiserReconstruction::correlations)
+                .max(Comparator.comparingDouble(Reconstruction::gap))
+                .map(best -> best.difference() + " (" + best.name() + ")")
+                .orElse("no answer");
         return "| %s | %s | %s | %s | %d of %d |"
                 .formatted(
                         weakness,
                         patients,
                         verdicts,
-                        gaps,
+                        gap,
                         found,
                         pooled.averagedMembers().size());
     }

@@ -3,6 +3,7 @@ package org.asyndgan.lab.experiment;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.lab.attack.AttackCommand;
 import org.asyndgan.lab.attack.WeightAttackCommand;
+import org.asyndgan.lab.pretrain.PretrainCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
             RoundsCommand.class,
             ResultsCommand.class,
             GaussiansCommand.class,
+            PretrainCommand.class,
             GuardsCommand.class,
             ConventionsCommand.class,
             AttackCommand.class,

@@ -111,7 +111,6 @@ class AttackCommandIT {
                 "--steps=10",
                 "--batch-size=2",
                 "--draft-steps=3",
-                "--draft-width=4",
                 "--draft-unchecked",
                 "--draft-site-steps=3",
                 "--generator-width=4",

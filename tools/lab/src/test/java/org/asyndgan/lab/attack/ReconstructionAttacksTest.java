@@ -24,7 +24,7 @@ class ReconstructionAttacksTest {
 
     private static final int SIDE = 32;
     private static final RunSettings RUN = RunSettings.DEFAULT.with(
-            Map.of("image.size", SIDE, "image.patch", 16, "draft.size", 16, "draft.width", 4, "generator.width", 4));
+            Map.of("image.size", SIDE, "image.patch", 16, "draft.size", 16, "generator.width", 4));
 
     @Test
     void cutsEachPatchFromTheImageOfItsWholeMask() {
@@ -34,7 +34,8 @@ class ReconstructionAttacksTest {
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), samples);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
         var site = new AuditedSite(RUN, dataset, samples, masks, null);
-        var style = new Style(masks.site(), false, new DraftStyle(0, 1, List.of(-0.5f, 0.5f), false, false, false));
+        var style =
+                new Style(masks.site(), false, new DraftStyle(0, 1, List.of(-0.5f, 0.5f), false, false, false, false));
 
         try (CaseRenderer generator = CaseRenderer.open(RUN)) {
             Seed first = new Seed(new SplittableRandom(1).nextLong());

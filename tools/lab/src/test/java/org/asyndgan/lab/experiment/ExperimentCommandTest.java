@@ -197,7 +197,6 @@ class ExperimentCommandTest {
                 runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2}}"),
                 "--image-symmetry=dihedral",
                 "--draft-site-steps=1",
-                "--draft-width=4",
                 "--draft-unchecked",
                 "--generator-width=4",
                 "--discriminator-width=4",

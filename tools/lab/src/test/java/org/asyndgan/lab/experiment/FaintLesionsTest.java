@@ -36,8 +36,6 @@ class FaintLesionsTest {
                         100,
                         "draft.siteSteps",
                         150,
-                        "draft.width",
-                        8,
                         "draft.unchecked",
                         true))
                 .with(Map.of(

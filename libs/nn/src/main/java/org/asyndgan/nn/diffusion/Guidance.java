@@ -1,0 +1,39 @@
+package org.asyndgan.nn.diffusion;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.asyndgan.base.FloatTensor;
+
+/**
+ * Strengthens what a denoiser has learnt since its pre-training: G(x) = P(x) + w · (D(x) − P(x)).
+ *
+ * <p>This is autoguidance (Karras et al. 2024), with the network P of the {@link PretrainedWeights} as the weaker model.
+ * P is public, so whoever gets the answers D(x) can apply any strength.
+ *
+ * @param strength w; 1 leaves D as it is
+ */
+public record Guidance(double strength) {
+
+    public static final Guidance NONE = new Guidance(1);
+
+    /** What the draft network learns, for all data. */
+    public static final Guidance DEFAULT = new Guidance(1.6);
+
+    /** What attacks try. The last spoils the images, but exaggerates what the denoiser remembers. None finds most on all data. */
+    public static final List<Guidance> OF_ATTACKS = List.of(NONE, DEFAULT, new Guidance(4));
+
+    /**
+     * Returns G(x) in [−1, 1], for D(x) and P(x) of one shape, which are clipped first. NaN stays NaN.
+     *
+     * @param pretrained computes P(x), which {@link #NONE} does not need
+     */
+    public FloatTensor apply(FloatTensor denoised, Supplier<FloatTensor> pretrained) {
+        if (equals(NONE)) {
+            return denoised.clipped();
+        }
+        return denoised.clipped()
+                .times(strength)
+                .plus(1 - strength, pretrained.get().clipped())
+                .clipped();
+    }
+}
