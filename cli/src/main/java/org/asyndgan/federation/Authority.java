@@ -2,6 +2,7 @@ package org.asyndgan.federation;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.TextFile;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -161,7 +163,7 @@ final class Authority {
     }
 
     private static PEMParser parser(Path file) throws IOException {
-        return new PEMParser(Files.newBufferedReader(file, StandardCharsets.US_ASCII));
+        return new PEMParser(new StringReader(TextFile.read(file)));
     }
 
     private static CodedException invalid(Path file, String why, Exception cause) {

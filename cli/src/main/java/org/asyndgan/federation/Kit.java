@@ -1,17 +1,16 @@
 package org.asyndgan.federation;
 
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 import org.asyndgan.kafka.BrokerSettings;
 import org.asyndgan.kafka.RegistrySettings;
 
@@ -67,17 +66,17 @@ public final class Kit {
 
     /** Reads a kit; fails with ADG-665 if it is missing or sets anything other than the name, sites and link. */
     public static Kit read(Path folder) {
-        Properties file = new Properties();
-        try (Reader reader = Files.newBufferedReader(folder.resolve(SETTINGS))) {
-            file.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
+        Map<String, String> values;
+        try {
+            values = TextFile.readProperties(folder.resolve(SETTINGS));
+        } catch (IOException e) {
             throw invalid(
                     folder,
-                    "has no readable " + SETTINGS + ". Set --kit to the folder that provision created for this party.",
+                    "has no readable " + SETTINGS + " (" + FileErrors.reason(e)
+                            + "). Set --kit to the folder that provision created for this party.",
                     e);
         }
-        Map<String, String> values = new TreeMap<>();
-        for (String name : file.stringPropertyNames()) {
+        for (String name : values.keySet()) {
             if (!PATTERNS.containsKey(name)) {
                 throw invalid(
                         folder,
@@ -85,7 +84,6 @@ public final class Kit {
                                 + " Remove that line; if you need the setting, pass it to the worker directly.",
                         null);
             }
-            values.put(name, file.getProperty(name));
         }
         for (String name : PATTERNS.keySet()) {
             if (!isValid(name, values.getOrDefault(name, ""))) {

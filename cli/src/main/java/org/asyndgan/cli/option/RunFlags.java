@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.protocol.RunSettings;
@@ -146,10 +146,10 @@ public final class RunFlags {
     public Map<String, Object> overrides() {
         Map<String, Object> given = new LinkedHashMap<>();
         try {
-            given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
+            given.putAll(file == null ? Map.of() : RunSettings.valuesIn(TextFile.read(file)));
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; pass a readable JSON file",
+                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + ". Pass a readable JSON file",
                     e);
         }
         // A flag with an empty value clears a list.

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -104,11 +105,16 @@ final class RunJson {
     private static Map<String, Object> flatten(String prefix, JsonNode group) {
         Map<String, Object> values = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> field : group.properties()) {
-            if (prefix.isEmpty() && field.getValue().isObject()) {
-                values.putAll(flatten(field.getKey() + ".", field.getValue()));
-            } else {
-                values.put(prefix + field.getKey(), JSON.convertValue(field.getValue(), Object.class));
+            Map<String, Object> found = prefix.isEmpty() && field.getValue().isObject()
+                    ? flatten(field.getKey() + ".", field.getValue())
+                    : Collections.singletonMap(
+                            prefix + field.getKey(), JSON.convertValue(field.getValue(), Object.class));
+            for (String path : found.keySet()) {
+                if (values.containsKey(path)) {
+                    throw new IllegalArgumentException("The run file sets " + printable(path) + " twice; remove one");
+                }
             }
+            values.putAll(found);
         }
         return values;
     }

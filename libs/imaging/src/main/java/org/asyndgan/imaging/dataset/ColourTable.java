@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.LabelMap;
@@ -53,16 +54,15 @@ record ColourTable(Map<Integer, Integer> values, Map<String, Integer> names) {
     private static ColourTable read(Path file) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
+            lines = TextFile.read(file).lines().toList();
         } catch (IOException e) {
-            throw invalid(
-                    "File " + file + " cannot be read (" + FileErrors.reason(e) + "). It must be readable UTF-8 text.");
+            throw invalid("File " + file + " cannot be read: " + FileErrors.reason(e) + ".");
         }
         Map<Integer, Integer> values = new HashMap<>();
         Map<String, Integer> names = new LinkedHashMap<>();
         int next = 1;
         for (int i = 0; i < lines.size(); i++) {
-            String text = lines.get(i).replace("\uFEFF", "").strip();
+            String text = lines.get(i).strip();
             if (text.isEmpty() || text.startsWith("#")) {
                 continue;
             }

@@ -1,11 +1,12 @@
 package org.asyndgan.imaging.dataset;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,8 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 import org.asyndgan.imaging.volume.LabelRounding;
 import org.asyndgan.imaging.volume.Slices;
 
@@ -37,6 +40,8 @@ public record DatasetJson(
     public static final DatasetJson NONE = new DatasetJson(Map.of(), Map.of());
 
     private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED);
 
     public DatasetJson {
@@ -56,25 +61,23 @@ public record DatasetJson(
     public static DatasetJson in(Path folder) {
         Path file = folder.resolve(FILE_NAME);
         try {
-            String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-            if (!text.matches("(?s).*\"(file_ending|channel_names|modality|background|" + Slices.BY_INDEX + ")\".*")) {
+            if (!Files.isRegularFile(file)) {
                 return NONE;
             }
-            JsonNode root = JSON.readTree(text);
-            boolean isDecathlon = !root.has("channel_names") && root.has("modality");
-            Map<String, List<Integer>> labels = new LinkedHashMap<>();
-            for (Map.Entry<String, JsonNode> label : root.path("labels").properties()) {
-                if (label.getKey().matches("\\d+") && label.getValue().isTextual()) {
-                    labels.put(label.getValue().asText(), List.of(Integer.valueOf(label.getKey())));
-                } else {
-                    labels.put(label.getKey(), values(label.getKey(), label.getValue()));
-                }
+            JsonNode root = JSON.readTree(TextFile.read(file));
+            if (!isOfNnUnet(root)) {
+                return NONE;
             }
+            JsonNode byIndex = root.path(Slices.BY_INDEX);
+            if (!byIndex.isMissingNode() && !byIndex.asText().matches("true|false")) {
+                throw new IllegalArgumentException(Slices.BY_INDEX + " must be true or false");
+            }
+            boolean isDecathlon = !root.has("channel_names") && root.has("modality");
             return new DatasetJson(
                     channels(root.path(isDecathlon ? "modality" : "channel_names")),
-                    labels,
+                    labels(root.path("labels")),
                     false,
-                    root.path(Slices.BY_INDEX).asBoolean());
+                    byIndex.asBoolean());
         } catch (JsonProcessingException | RuntimeException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
@@ -86,6 +89,32 @@ public record DatasetJson(
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileErrors.reason(e) + ".", e);
         }
+    }
+
+    /** StyleGAN has a file of the same name, whose labels are pairs of a file and a class. */
+    private static boolean isOfNnUnet(JsonNode root) {
+        return root.path("labels").isObject()
+                || root.path("labels").path(0).isTextual()
+                || Stream.of("channel_names", "modality", Slices.BY_INDEX).anyMatch(root::has);
+    }
+
+    /** Reads values by name, or the Decathlon's names by value. */
+    private static Map<String, List<Integer>> labels(JsonNode node) {
+        if (node.isTextual() || (node.isArray() && !node.isEmpty())) {
+            throw new IllegalArgumentException("its labels have no values");
+        }
+        Map<String, List<Integer>> labels = new LinkedHashMap<>();
+        for (Map.Entry<String, JsonNode> label : node.properties()) {
+            boolean isByValue =
+                    label.getKey().matches("\\d+") && label.getValue().isTextual();
+            String name = isByValue ? label.getValue().asText() : label.getKey();
+            List<Integer> values =
+                    isByValue ? List.of(Integer.valueOf(label.getKey())) : values(name, label.getValue());
+            if (labels.put(name, values) != null) {
+                throw new IllegalArgumentException("two labels have the name " + name);
+            }
+        }
+        return labels;
     }
 
     private static List<Integer> values(String name, JsonNode node) {

@@ -2,7 +2,6 @@ package org.asyndgan.imaging.dataset;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -21,9 +20,11 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 
 /**
- * A {@code manifest.csv}: RFC 4180 in UTF-8, with a header line.
+ * A {@code manifest.csv}: RFC 4180 in a {@link TextFile}, with a header line.
  *
  * <p>The columns are {@code file}, {@code site}, {@code split} and {@code patient}, in any order. {@code fold} may
  * replace {@code split}; {@code patient_id}, {@code subject} or {@code case} may replace {@code patient}. Other columns
@@ -39,11 +40,8 @@ final class Manifest {
     private static final List<String> PATIENT_ALIASES =
             List.of("patient_id", "patientid", "subject", "subject_id", "participant_id", "case", "case_id");
     private static final Pattern PADDING = Pattern.compile("^\\s+|\\s+$", Pattern.UNICODE_CHARACTER_CLASS);
-    private static final CSVFormat FORMAT = CSVFormat.RFC4180
-            .builder()
-            .setIgnoreSurroundingSpaces(true)
-            .setTrim(true)
-            .build();
+    private static final CSVFormat FORMAT =
+            CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).build();
     private static final String SPLIT = "split";
     private static final String FOLD = "fold";
     private static final List<String> KNOWN_COLUMNS = List.of("file", "site", SPLIT, PATIENT, FOLD, "");
@@ -88,7 +86,7 @@ final class Manifest {
     }
 
     private static Manifest read(Path path) {
-        String text = text(path).replaceFirst("^\uFEFF", "");
+        String text = text(path);
         long line = 1;
         try (CSVParser parser = CSVParser.parse(text, FORMAT)) {
             Iterator<CSVRecord> records = parser.iterator();
@@ -103,8 +101,8 @@ final class Manifest {
             // hasNext() parses a record, so save its starting line number before the call.
             line = parser.getCurrentLineNumber() + 1;
             while (records.hasNext()) {
-                List<String> fields = records.next().toList();
-                if (!fields.equals(List.of(""))) {
+                List<String> fields = fields(records.next());
+                if (!fields.stream().allMatch(String::isEmpty)) {
                     rows.add(row(path, header, (int) line, fields));
                 }
                 line = parser.getCurrentLineNumber() + 1;
@@ -121,16 +119,12 @@ final class Manifest {
 
     private static String text(Path path) {
         try {
-            return Files.readString(path);
-        } catch (CharacterCodingException e) {
-            throw new DatasetException(
-                    ErrorCode.MANIFEST_INVALID,
-                    "Manifest " + path + " is not encoded in UTF-8. Save it as \"CSV UTF-8\" in your spreadsheet,"
-                            + " or convert it with iconv -f WINDOWS-1252 -t UTF-8.",
-                    e);
+            return TextFile.read(path);
         } catch (IOException e) {
             throw new DatasetException(
-                    ErrorCode.MANIFEST_INVALID, "Manifest " + path + " cannot be read: " + e.getMessage() + ".", e);
+                    ErrorCode.MANIFEST_INVALID,
+                    "Manifest " + path + " cannot be read: " + FileErrors.reason(e) + ".",
+                    e);
         }
     }
 
@@ -142,8 +136,15 @@ final class Manifest {
         return first.contains("\t") ? " It seems to be separated by tabs: save it with commas." : "";
     }
 
+    /** Spreadsheets keep the non-breaking spaces of pasted text. */
+    private static List<String> fields(CSVRecord record) {
+        return record.stream()
+                .map(field -> PADDING.matcher(field).replaceAll(""))
+                .toList();
+    }
+
     private static List<String> header(Path path, CSVRecord record) {
-        List<String> names = new ArrayList<>(record.toList());
+        List<String> names = new ArrayList<>(fields(record));
         names.replaceAll(name -> name.toLowerCase(Locale.ROOT));
         if (!names.contains(PATIENT)) {
             PATIENT_ALIASES.stream()
@@ -174,9 +175,16 @@ final class Manifest {
         for (int i = 0; i < fields.size(); i++) {
             byName.put(header.get(i), fields.get(i));
         }
+        for (String column : List.of("file", "site")) {
+            if ("".equals(byName.get(column))) {
+                throw new DatasetException(
+                        ErrorCode.MANIFEST_INVALID,
+                        "Line " + line + " of manifest " + path + " has no " + column
+                                + ". Enter it, or remove the line.");
+            }
+        }
         // Two spellings of one patient id would count as two patients, possibly in different splits.
-        byName.computeIfPresent(
-                PATIENT, (column, id) -> PADDING.matcher(composed(id)).replaceAll(""));
+        byName.computeIfPresent(PATIENT, (column, id) -> composed(id));
         return new Row(line, byName);
     }
 

@@ -19,6 +19,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.SiteName;
 
@@ -75,7 +76,7 @@ public final class ProfileFile {
             if (json.length > MAX_BYTES) {
                 throw invalid(file, "it is larger than 256 KiB");
             }
-            SiteProfile profile = JSON.readValue(json, SiteProfile.class);
+            SiteProfile profile = JSON.readValue(TextFile.decode(json), SiteProfile.class);
             if (profile == null
                     || profile.classNames().size() + profile.regions().size() > MAX_NAMES) {
                 throw invalid(file, "it is empty or has more than " + MAX_NAMES + " names");

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.TextFile;
 
 /** The key-value header of an NRRD or MetaImage file, and the voxel data that it describes. */
 final class TextHeader {
@@ -44,7 +45,8 @@ final class TextHeader {
                     bytes.write(next);
                     continue;
                 }
-                String line = bytes.toString(StandardCharsets.UTF_8).strip();
+                String line = TextFile.withoutByteOrderMark(bytes.toString(StandardCharsets.UTF_8))
+                        .strip();
                 Matcher field = FIELD.matcher(line);
                 if (field.matches()) {
                     fields.put(key(field.group(1)), field.group(2).strip());

@@ -495,8 +495,8 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Manifest " + root.resolve("manifest.csv")
-                            + " is not encoded in UTF-8. Save it as \"CSV UTF-8\" in your spreadsheet, or convert it"
-                            + " with iconv -f WINDOWS-1252 -t UTF-8. (ADG-212)");
+                            + " cannot be read: line 2 is not encoded in UTF-8; save the file as UTF-8, or as"
+                            + " \"CSV UTF-8\" in a spreadsheet. (ADG-212)");
         }
 
         @Test

@@ -153,6 +153,16 @@ class VolumeFilesTest {
         assertThat(read(file).channels().get(0)).isDeepEqualTo(STORED);
     }
 
+    @Test
+    void readsTheFirstFieldOfAHeaderAfterAByteOrderMark() throws IOException {
+        write("a.raw", "", data(12, "raw", true));
+
+        Path file =
+                write("a.mhd", "\uFEFFElementByteOrderMSB = True\n" + META + "ElementDataFile = a.raw\n", new byte[0]);
+
+        assertThat(read(file).channels().get(0)).isDeepEqualTo(STORED);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "encoding: bzip2, bzip2",

@@ -1,16 +1,14 @@
 package org.asyndgan.runtime.setting;
 
 import java.io.IOException;
-import java.io.Serial;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.TextFile;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -48,9 +46,9 @@ public final class SettingsFile {
     private Map<String, Object> read() {
         try {
             if (file.toString().matches("(?i).*\\.ya?ml")) {
-                new Yaml().composeAll(new StringReader(Files.readString(file))).forEach(root -> add("", root));
+                new Yaml().composeAll(new StringReader(TextFile.read(file))).forEach(root -> add("", root));
             } else if (file.toString().endsWith(".properties")) {
-                readProperties();
+                settings.putAll(TextFile.readProperties(file));
             } else {
                 throw unusable("its name must end in .yml, .yaml or .properties");
             }
@@ -65,19 +63,6 @@ public final class SettingsFile {
             throw unusable("it contains no settings");
         }
         return settings;
-    }
-
-    private void readProperties() throws IOException {
-        new Properties() {
-            @Serial
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            public synchronized Object put(Object key, Object value) {
-                set(key.toString(), value.toString().strip());
-                return null;
-            }
-        }.load(new StringReader(Files.readString(file)));
     }
 
     private void add(String name, Node node) {
