@@ -119,6 +119,24 @@ class PredictionTest {
     }
 
     @Test
+    void eachRadiographGetsAPictureAsItsMaskEvenBesideADamagedOneOrAScan() throws IOException {
+        learn(1, Fit.CROP, 0, 0, 77);
+        scan(1).writeDicom(images, "1", "DX");
+        scan(1).writeDicom(images, "2", "CR");
+        Files.move(images.resolve("20.dcm"), images.resolve("IM2"));
+        Files.write(images.resolve("cut.dcm"), Arrays.copyOf(Files.readAllBytes(images.resolve("IM2")), 400));
+        scan(1).writeDicom(images.resolve("study"), "3", "DX");
+        scan(2).writeDicom(images.resolve("study"), "4", "CT");
+
+        assertThat(predict().error()).contains("cut.dcm", "truncated", "1 of 5 images");
+
+        for (String mask : List.of("10.png", "IM2.png", "study/30.png")) {
+            assertFindsTheSquare(mask, SIDE * 2, SIDE * 2, 77);
+        }
+        assertThat(out.resolve("study-40.nii.gz")).exists();
+    }
+
+    @Test
     void aNetworkOfPicturesWritesAVolumeOfMasksForAVolumeAndWarns() throws IOException {
         learn(settings(Modality.GREY, 0, 3).with("image.fit", Fit.CROP), 0);
         scan(2).write(images.resolve("p1.nii"));

@@ -38,6 +38,7 @@ import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
@@ -177,11 +178,19 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             if (scans.size() < 2) {
                 return List.of(new Case(files, Optional.empty()));
             }
-            return scans.stream()
-                    .map(scan -> new Case(
-                            new ScanFiles(files.name() + "-" + scan.name(), files.files(), files.channelNames()),
-                            Optional.of(scan)))
-                    .toList();
+            return scans.stream().map(scan -> of(files, scan)).toList();
+        }
+
+        private static Case of(ScanFiles folder, DicomScan scan) {
+            Path first = scan.files().get(0);
+            if (Radiograph.isOne(first)) {
+                String name = ScanFiles.baseName(first).orElse(scan.name());
+                return new Case(
+                        new ScanFiles(name, new TreeMap<>(Map.of(0, first)), folder.channelNames()), Optional.empty());
+            }
+            return new Case(
+                    new ScanFiles(folder.name() + "-" + scan.name(), folder.files(), folder.channelNames()),
+                    Optional.of(scan));
         }
 
         private static List<DicomScan> scansIn(ScanFiles files) {
@@ -460,7 +469,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         if (isOut(folder) || (isLabels && !ancestors.isEmpty()) || !ancestors.add(folder.toRealPath())) {
             return List.of();
         }
-        boolean isSeries = ScanFiles.baseName(folder).isPresent();
+        boolean isSeries = ScanFiles.baseName(folder).isPresent() && !Radiograph.isOne(folder);
         List<Path> entries = new ArrayList<>(isSeries ? List.of(folder) : List.of());
         for (Path entry : Listing.all(folder)) {
             if (Listing.isHidden(entry)) {
@@ -473,7 +482,9 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                     failures.add(e.getMessage());
                 }
             } else if (!isSeries
-                    || (!holdsDicomNames(entry) && ScanFiles.baseName(entry).isPresent())) {
+                    || (!holdsDicomNames(entry)
+                            && !Radiograph.isOne(entry)
+                            && ScanFiles.baseName(entry).isPresent())) {
                 entries.add(entry);
             }
         }

@@ -71,7 +71,7 @@ public record CaseFiles(ScanFiles scan, Path label, Split split, Map<String, Str
 
     /** The {@link #namedPatient}, if it is known to be a patient: for pictures a guess is not enough. It never leaves the site. */
     public Optional<String> patient() {
-        boolean isKnown = declaredPatient().isPresent() || scan.isVolume() || PatientNames.isBids(name());
+        boolean isKnown = !isPatientAssumed() || scan.isVolume();
         return isKnown ? Optional.of(namedPatient()) : Optional.empty();
     }
 

@@ -42,14 +42,17 @@ public record LoadedCase(
      * @throws org.asyndgan.base.CodedException ADG-205 or 631 if their grids differ; ADG-206, 215 to 217, 630 or 635 if one is invalid
      */
     public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
-        if (file.scan().isVolume() == SiteFolder.hasImageExtension(file.label())) {
-            throw new DatasetException(
-                    ErrorCode.SIZE_MISMATCH,
-                    "Of image " + file.image() + " and label " + file.label()
-                            + ", one is a picture and the other a volume. Save both in the same format.");
-        }
+        boolean isLabelAPicture = SiteFolder.hasImageExtension(file.label());
         if (file.scan().isVolume()) {
+            // A damaged radiograph passes for a volume, so its own error comes first.
             Scan scan = Scan.read(file.scan(), plane);
+            if (isLabelAPicture) {
+                throw new DatasetException(
+                        ErrorCode.SIZE_MISMATCH,
+                        "Image " + file.image() + " is a volume, but its label " + file.label()
+                                + " is a picture. Save both in the same format. A DICOM file is a picture only if"
+                                + " its modality is that of a radiograph, such as CR, DX or MG.");
+            }
             RawImage label = scan.volume()
                     .orElseThrow()
                     .labels(
@@ -57,6 +60,12 @@ public record LoadedCase(
                             Structures.values(file, site.description()),
                             site.description().matchesLabelsByIndex());
             return mapped(site, file, scan, label, false, false);
+        }
+        if (!isLabelAPicture) {
+            throw new DatasetException(
+                    ErrorCode.SIZE_MISMATCH,
+                    "Image " + file.image() + " is a picture, but its label " + file.label()
+                            + " is a volume. Save the label as PNG or TIFF, or both as volumes.");
         }
         requireSameSize(file);
         Scan scan = Scan.read(file.scan(), plane);

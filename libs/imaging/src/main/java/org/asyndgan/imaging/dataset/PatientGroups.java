@@ -24,7 +24,7 @@ final class PatientGroups {
         }
         Map<String, List<CaseFiles>> byId = new HashMap<>();
         for (CaseFiles files : cases) {
-            if (files.scan().isVolume()) {
+            if (!SiteFolder.hasImageExtension(files.image())) {
                 VolumeFiles.patientId(files.image())
                         .ifPresent(id -> byId.computeIfAbsent(id, first -> new ArrayList<>())
                                 .add(files));

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -21,12 +22,23 @@ import org.asyndgan.imaging.volume.VolumeFiles;
  * @param name the base name, without nnU-Net's channel suffix
  * @param files one or more files or DICOM folders by channel number; a file with several channels has the first number
  * @param channelNames names by channel number, from {@code dataset.json}; empty if there are none
+ * @param isVolume false for a picture, such as a PNG or a DICOM radiograph
  */
-public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer, String> channelNames) {
+public record ScanFiles(
+        String name, SortedMap<Integer, Path> files, Map<Integer, String> channelNames, boolean isVolume) {
 
     public static final String FORMATS = "PNG, TIFF, JPEG, BMP, GIF, " + VolumeFiles.FORMATS;
 
     private static final Pattern CHANNEL = Pattern.compile("(.+)_(000[0-9])");
+
+    /** Finds out whether the case is a volume, which for DICOM takes reading a file. */
+    public ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer, String> channelNames) {
+        this(name, files, channelNames, !isPicture(files.get(files.firstKey())));
+    }
+
+    private static boolean isPicture(Path entry) {
+        return SiteFolder.hasImageExtension(entry) || Radiograph.isOne(entry);
+    }
 
     /** The name of a picture or volume without its extension; empty for anything else. */
     public static Optional<String> baseName(Path entry) {
@@ -55,20 +67,19 @@ public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer
             Function<Path, String> baseName,
             Predicate<String> isCase,
             Map<Integer, String> channelNames) {
-        SortedMap<String, ScanFiles> cases = new TreeMap<>();
+        Map<String, SortedMap<Integer, Path>> byName = new TreeMap<>();
         for (Path entry : entries) {
             String base = baseName.apply(entry);
             Matcher channel = CHANNEL.matcher(base);
             boolean isChannel = channel.matches() && isCase.test(channel.group(1));
-            Path duplicate = cases.computeIfAbsent(
-                            isChannel ? channel.group(1) : base,
-                            name -> new ScanFiles(name, new TreeMap<>(), channelNames))
-                    .files
+            Path duplicate = byName.computeIfAbsent(isChannel ? channel.group(1) : base, name -> new TreeMap<>())
                     .put(isChannel ? Integer.parseInt(channel.group(2)) : 0, entry);
             if (duplicate != null) {
                 throw duplicate(duplicate, entry);
             }
         }
+        SortedMap<String, ScanFiles> cases = new TreeMap<>();
+        byName.forEach((name, files) -> cases.put(name, new ScanFiles(name, files, channelNames)));
         return cases;
     }
 
@@ -97,9 +108,5 @@ public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer
     /** The file of the first channel. */
     public Path first() {
         return files.get(files.firstKey());
-    }
-
-    public boolean isVolume() {
-        return !SiteFolder.hasImageExtension(first());
     }
 }

@@ -9,6 +9,7 @@ import java.awt.image.DataBuffer;
 import java.awt.image.DirectColorModel;
 import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
+import java.awt.image.WritableRaster;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +27,11 @@ import javax.imageio.spi.ImageReaderSpi;
 import javax.imageio.stream.ImageInputStream;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.Radiograph;
 
 /**
- * Decodes PNG, JPEG, TIFF, BMP and GIF files.
+ * Decodes PNG, JPEG, TIFF, BMP and GIF files, and DICOM {@linkplain Radiograph radiographs}.
  *
  * <p>Decoder warnings, such as those for a truncated file, are treated as errors.
  */
@@ -49,12 +52,28 @@ public final class ImageDecoder {
 
     /** Decodes a file; fails with ADG-206 if it is damaged or its format is unsupported. */
     public static StoredImage read(Path file) {
-        return open(file, ImageDecoder::decode);
+        return Radiograph.isOne(file) ? radiograph(file) : open(file, ImageDecoder::decode);
     }
 
-    /** Reads only the header; fails with ADG-206 if the file is not a valid image. */
+    /** Reads only the header, except of a radiograph; fails with ADG-206 if the file is not a valid image. */
     public static ImageHeader header(Path file) {
+        if (Radiograph.isOne(file)) {
+            StoredImage image = radiograph(file);
+            long bytes = (long) Float.BYTES * image.height() * image.width();
+            return new ImageHeader(image.height(), image.width(), 1, bytes, image.palette(), image.orientation());
+        }
         return open(file, ImageDecoder::describe);
+    }
+
+    private static StoredImage radiograph(Path entry) {
+        RawImage image = Radiograph.read(entry);
+        WritableRaster raster =
+                Raster.createBandedRaster(DataBuffer.TYPE_USHORT, image.width(), image.height(), 1, null);
+        for (int p = 0; p < image.size(); p++) {
+            raster.getDataBuffer().setElem(p, image.at(p));
+        }
+        var tags = new FileTags(FileTags.Format.OTHER, Optional.empty(), false);
+        return new StoredImage(raster, image.bits(), tags, Optional.empty());
     }
 
     private static <T> T open(Path file, Reading<T> reading) {

@@ -14,7 +14,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.volume.DicomFile.Element;
 
 /**
- * The files of one volume within a folder, which a scanner or a planning system may have filled with a whole study.
+ * The files of one volume or radiograph within a folder, which a scanner or a planning system may have filled with a whole study.
  *
  * @param entry the folder, or a single file
  * @param name tells the scan from the others in its folder: its series number, if any, and the name of its first file
@@ -83,6 +83,9 @@ public record DicomScan(Path entry, String name, List<Path> files) {
 
     /** Divides a series only into parts that each have all its positions, because some scanners also number the parts of one volume. */
     private static List<List<Header>> volumes(List<Header> slices, int repetition) {
+        if (slices.get(0).isRadiograph()) {
+            return slices.stream().map(List::of).toList();
+        }
         int positions = groups(slices, Header::position).size();
         if (positions == slices.size()
                 || repetition == REPETITIONS.size()
@@ -108,6 +111,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
     private record Header(
             Path file,
             boolean hasPixels,
+            boolean isRadiograph,
             String name,
             String series,
             String position,
@@ -123,6 +127,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
             return new Header(
                     file.path(),
                     file.has(Element.ROWS),
+                    Radiograph.isOne(file),
                     number + Listing.name(file.path()).replaceFirst("\\.dcm$", ""),
                     file.text(Element.SERIES).orElse(""),
                     position,

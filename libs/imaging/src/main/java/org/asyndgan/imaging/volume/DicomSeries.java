@@ -27,12 +27,15 @@ final class DicomSeries {
     /** Slice gaps that exceed the smallest by more than this fraction are reported. */
     private static final double UNEVEN = 0.1;
 
-    /** A folder with one series, or a single slice in a .dcm file. */
+    /** A folder with one series, a single slice in a .dcm file, or a radiograph, which an export may have left without an extension. */
     static final VolumeFormat FORMAT = new VolumeFormat() {
         @Override
         public Optional<String> baseName(Path entry) {
             Optional<String> name =
                     Files.isDirectory(entry) ? Optional.of(Listing.name(entry)) : VolumeFormat.without("\\.dcm", entry);
+            if (name.isEmpty() && Radiograph.isOne(entry)) {
+                return Optional.of(Listing.name(entry));
+            }
             return name.filter(unused -> DicomScan.filesOf(entry).findAny().isPresent());
         }
 
