@@ -31,6 +31,8 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.LabelLegend;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hospital brings its own label values, orientation, scale and exports. Each printed remedy is followed. */
@@ -207,6 +210,36 @@ class ConventionsTest {
 
         hospital(12, Abdomen::of);
         assertThat(seriousWarnings(site())).isEmpty();
+    }
+
+    @Test
+    void namesACaseWhoseOnlyClassHasTheValueOfAnother() throws IOException {
+        hospital(12, i -> i == 4 ? Abdomen.of(i).numbered(2, 0) : Abdomen.of(i));
+        assertThat(seriousWarnings(site())).contains("exchanged label values: c4.");
+
+        hospital(12, i -> i == 4 ? Abdomen.of(i).numbered(1, 0) : Abdomen.of(i));
+        assertThat(seriousWarnings(site())).doesNotContain("exchanged");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SWAPPED_LABELS", "FLIPPED_SITE", "SPACING_UNITS"})
+    void aRunThatWasPlannedDespiteAFaultySiteStillStopsIt(WarningCode fault) throws IOException {
+        UnaryOperator<Abdomen> change =
+                switch (fault) {
+                    case SWAPPED_LABELS -> one -> one.numbered(2, 1);
+                    case FLIPPED_SITE -> Abdomen::turned;
+                    default -> Abdomen::halved;
+                };
+        Abdomen.site(folder.resolve("faulty"), 8, i -> change.apply(Abdomen.of(20 + i)));
+        Abdomen.site(folder.resolve("right"), 10, Abdomen::of);
+        DataProfile both = DatasetSummary.of(DatasetFolder.open(folder)).profile();
+
+        RunSettings planned = new RunPlanner(Preset.DEFAULT, Map.of()).plan(both);
+
+        assertThat(planned.conventions().compare(both)).singleElement().satisfies(warning -> {
+            assertThat(warning.code()).isEqualTo(fault);
+            assertThat(warning.text()).startsWith("Site faulty differs");
+        });
     }
 
     @Test

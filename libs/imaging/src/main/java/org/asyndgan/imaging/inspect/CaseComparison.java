@@ -111,15 +111,15 @@ final class CaseComparison {
         Grid grid = Grid.pooled(reference.stream().map(Case::grid).toList());
         Map<String, WarningCode> faults = new TreeMap<>();
         for (Case one : cases.values()) {
-            Map<Integer, ClassProfile> theirs = new TreeMap<>(usual);
-            theirs.keySet().retainAll(one.sums().keySet());
-            var pair = new SitePair(moves -> "", one.classes(), theirs, Map.of());
+            var pair = new SitePair(moves -> "", one.classes(), usual, Map.of());
             if (grid.hasVolumes()) {
                 pair.compareViews(one.grid().fieldOfView(), grid.fieldOfView());
             }
             // A lesion may have any place and size, and a single organ may be a left or a right one.
-            long organs =
-                    theirs.values().stream().filter(ClassProfile::isRegular).count();
+            long organs = one.sums().keySet().stream()
+                    .filter(value ->
+                            usual.containsKey(value) && usual.get(value).isRegular())
+                    .count();
             pair.mainCause(MIN_GAIN)
                     .map(SitePair.Difference::code)
                     .filter(code -> organs >= minOrgans(code))

@@ -1,6 +1,9 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,19 +32,57 @@ public record Conventions(
     /** The distance of a missing organ, and the most that any one counts. */
     private static final double MISSING = 3 * FAR;
 
-    /** Returns the lines of a run file that describe each class which five training patients of some site have. */
+    /**
+     * Returns the lines of a run file that describe each class which five training patients of some site have.
+     *
+     * <p>If sites contradict each other, only one side is described. A mean of both would vary so much that it fits either.
+     */
     public List<String> describe(DataProfile data) {
         Map<Integer, List<ClassProfile>> bySite = new TreeMap<>();
-        for (SiteProfile site : data.training()) {
-            measured(site).forEach((value, one) -> {
-                if (PatientMinimum.isMetBy(one.patients()) && classes.values().contains(value)) {
-                    bySite.computeIfAbsent(value, first -> new ArrayList<>()).add(one);
-                }
-            });
+        for (SiteProfile site : consistent(data.training())) {
+            publishable(site).forEach((value, one) -> bySite.computeIfAbsent(value, first -> new ArrayList<>())
+                    .add(one));
         }
         Map<Integer, ClassProfile> pooled = new TreeMap<>();
         bySite.forEach((value, sites) -> pooled.put(value, ClassProfile.pooled(sites)));
         return ClassProfileText.format(pooled);
+    }
+
+    /** Returns sites of which none contradicts another. It prefers those that contradict the fewest, and then the earlier. */
+    private List<SiteProfile> consistent(List<SiteProfile> sites) {
+        Map<SiteProfile, List<SiteProfile>> opponents = new HashMap<>();
+        for (SiteProfile site : sites) {
+            opponents.put(
+                    site,
+                    sites.stream()
+                            .filter(other -> contradicts(site, other) || contradicts(other, site))
+                            .toList());
+        }
+        List<SiteProfile> candidates = new ArrayList<>(sites);
+        candidates.sort(Comparator.comparingInt(site -> opponents.get(site).size()));
+        List<SiteProfile> consistent = new ArrayList<>();
+        for (SiteProfile site : candidates) {
+            if (Collections.disjoint(consistent, opponents.get(site))) {
+                consistent.add(site);
+            }
+        }
+        return consistent;
+    }
+
+    private boolean contradicts(SiteProfile site, SiteProfile other) {
+        var pair = new SitePair(moves -> "", publishable(site), publishable(other), classes.names());
+        if (settings.hasVolumes()) {
+            pair.compareViews(site.grid().fieldOfView(), other.grid().fieldOfView());
+        }
+        return pair.differences().stream()
+                .anyMatch(difference -> difference.code().isSerious());
+    }
+
+    private Map<Integer, ClassProfile> publishable(SiteProfile site) {
+        Map<Integer, ClassProfile> own = measured(site);
+        own.keySet().retainAll(classes.values());
+        own.values().removeIf(one -> !PatientMinimum.isMetBy(one.patients()));
+        return own;
     }
 
     private Map<Integer, ClassProfile> measured(SiteProfile site) {

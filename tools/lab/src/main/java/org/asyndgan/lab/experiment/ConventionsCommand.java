@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
         name = "conventions",
         description = {
             "Plants exchanged labels, wrong orientations and wrong spacings in real data, and counts how many are reported.",
-            "Each site in turn meets a run that was planned from the others. No network is trained."
+            "Each site in turn meets a run that was planned from the others, and runs that were planned despite its error. No network is trained."
         },
         footer = "  ./asyndgan conventions --data /data/hearts")
 public final class ConventionsCommand implements Runnable {
@@ -50,7 +50,10 @@ public final class ConventionsCommand implements Runnable {
             "sites stopped by the run",
             "cases named, with every fourth faulty",
             "true masks called unusual",
-            "the same if the run lacks their site");
+            "the same if the run lacks their site",
+            "sites stopped by a run that was planned with them",
+            "correct sites stopped by that run (false alarms)",
+            "such runs of two sites that stop one");
     private static final Set<WarningCode> OF_SITES = Set.of(
             WarningCode.SWAPPED_LABELS,
             WarningCode.SWAPPED_CHANNELS,
@@ -101,13 +104,13 @@ public final class ConventionsCommand implements Runnable {
     private void plant(PlantedError error, SiteFolder site, DataProfile all) {
         Map<String, SiteProfile> sites = new TreeMap<>(all.sites());
         sites.remove(site.name());
-        var planner = new RunPlanner(Preset.DEFAULT, Map.of());
-        Conventions ofAll = planner.plan(all).conventions();
-        Conventions run = planner.plan(new DataProfile(sites)).conventions();
+        Conventions ofAll = planned(all.sites());
+        Conventions run = planned(sites);
         DataProfile faulty = summary(site, site.cases(), error).profile();
         sites.putAll(faulty.sites());
-        count(error, 0, stops(ProfileChecks.of(new DataProfile(sites)), site));
-        count(error, 1, stops(run.compare(faulty), site));
+        count(error, 0, stops(ProfileChecks.of(new DataProfile(sites)), site.name()));
+        count(error, 1, stops(run.compare(faulty), site.name()));
+        acceptInPlan(error, site.name(), sites);
         IntStream.range(0, FOLDS).forEach(fold -> plantInCases(error, site, fold));
         for (CaseFiles file : site.cases()) {
             CaseFacts mask = error.change().apply(facts.get(file.label()));
@@ -119,6 +122,26 @@ public final class ConventionsCommand implements Runnable {
                     error,
                     4,
                     !run.unusualOrgans(mask.classes(), mask.grid().slices()).isEmpty());
+        }
+    }
+
+    private static Conventions planned(Map<String, SiteProfile> sites) {
+        return new RunPlanner(Preset.DEFAULT, Map.of())
+                .plan(new DataProfile(sites))
+                .conventions();
+    }
+
+    /** The centre has accepted the warning about the faulty site, so that its profile takes part in the plan. */
+    private void acceptInPlan(PlantedError error, String faulty, Map<String, SiteProfile> sites) {
+        List<Warning> warnings = planned(sites).compare(new DataProfile(sites));
+        count(error, 5, stops(warnings, faulty));
+        for (String other : sites.keySet()) {
+            if (!other.equals(faulty)) {
+                count(error, 6, stops(warnings, other));
+                Map<String, SiteProfile> two = Map.of(faulty, sites.get(faulty), other, sites.get(other));
+                List<Warning> ofTwo = planned(two).compare(new DataProfile(two));
+                count(error, 7, stops(ofTwo, faulty) || stops(ofTwo, other));
+            }
         }
     }
 
@@ -156,11 +179,11 @@ public final class ConventionsCommand implements Runnable {
                 new DatasetFolder(data, List.of(site)), (own, file, reader) -> changed.get(file.label()));
     }
 
-    private static boolean stops(List<Warning> warnings, SiteFolder site) {
+    private static boolean stops(List<Warning> warnings, String site) {
         return warnings.stream()
                 .anyMatch(warning -> OF_SITES.contains(warning.code())
-                        && (warning.text().contains("Site " + site.name() + " differs")
-                                || warning.text().contains("from site " + site.name() + ":")));
+                        && (warning.text().contains("Site " + site + " differs")
+                                || warning.text().contains("from site " + site + ":")));
     }
 
     private void count(PlantedError error, int check, boolean isReported) {

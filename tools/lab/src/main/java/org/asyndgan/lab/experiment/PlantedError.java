@@ -12,13 +12,19 @@ import org.asyndgan.imaging.inspect.ClassSums;
 /** An error of convention, applied to the measurements of a case exactly as a faulty file would change them. */
 record PlantedError(String kind, UnaryOperator<CaseFacts> change) {
 
-    /** No error, every exchange of two label values, two wrong orientations and, for volumes, two wrong spacings. */
+    /**
+     * No error, every exchange of two label values, each class alone under each value, two wrong orientations and, for
+     * volumes, two wrong spacings.
+     */
     static List<PlantedError> all(List<Integer> labels, boolean hasVolumes) {
         List<PlantedError> errors = new ArrayList<>(List.of(new PlantedError("none (false alarms)", facts -> facts)));
         for (int a = 1; a < labels.size(); a++) {
             for (int b = 1; b < a; b++) {
                 errors.add(exchanged(Map.of(labels.get(a), labels.get(b), labels.get(b), labels.get(a))));
             }
+        }
+        for (int value : labels.subList(1, labels.size())) {
+            labels.subList(1, labels.size()).forEach(written -> errors.add(alone(value, written)));
         }
         errors.add(moved("flipped left to right", ClassSums::y));
         errors.add(moved("rotated by 180 degrees", sums -> sums.pixels() - sums.y()));
@@ -33,6 +39,14 @@ record PlantedError(String kind, UnaryOperator<CaseFacts> change) {
             Map<Integer, ClassSums> classes = new TreeMap<>();
             facts.classes().forEach((value, sums) -> classes.put(moves.getOrDefault(value, value), sums));
             return with(facts, facts.grid(), classes);
+        });
+    }
+
+    private static PlantedError alone(int value, int written) {
+        String kind = value == written ? "only one class (false alarms)" : "only one class, with another's value";
+        return new PlantedError(kind, facts -> {
+            ClassSums sums = facts.classes().get(value);
+            return with(facts, facts.grid(), sums == null ? Map.of() : Map.of(written, sums));
         });
     }
 
