@@ -105,7 +105,7 @@ final class DryRun {
         this.local = local;
     }
 
-    /** Writes the files and returns the summary, after any guesses about names. */
+    /** Writes the files and returns the summary, after any guesses about names and differences of conventions. */
     String write(Path folder, TrainingProgress progress) {
         CaseCache cache = SiteImages.cache(state, site + ".dry-run");
         try {
@@ -115,7 +115,9 @@ final class DryRun {
                     () -> SiteFolder.open(
                             Path.of(properties.data()),
                             StoredSplit.in(state, properties.name()).heldOut()));
-            lines.add(write(folder, SiteImages.read(properties, cases, cache, run, 0), progress));
+            SiteImages images = SiteImages.read(properties, cases, cache, run, 0);
+            images.differences().forEach(difference -> lines.add(difference.toString()));
+            lines.add(write(folder, images, progress));
             return String.join("\n", lines);
         } finally {
             cache.discard();

@@ -109,12 +109,19 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
 
     /** Comes after all other checks, and looks to the centre like a run on which nobody has decided yet. */
     private Optional<Review> otherConventions(RunSettings run) {
+        List<Warning> differences = lastReviewed.orElseThrow().images().differences();
         try {
-            Warning.requireAccepted(lastReviewed.orElseThrow().images().differences(), properties.accepted());
+            Warning.requireAccepted(differences, properties.accepted());
             return Optional.empty();
         } catch (DatasetException e) {
             view.refusedRun(run.name(), e.getMessage());
-            return Optional.of(new Review.Refusal(Review.UNDECIDED, e.getMessage()));
+            // The message of a review enters the logs and /health.
+            var counted = new CodedException(
+                    e.code(),
+                    "The site differs from the run in " + differences.size()
+                            + " of its conventions. For the details and"
+                            + " their remedies, see the site's page, or run `asyndgan site --dry-run` with the run file.");
+            return Optional.of(new Review.Refusal(Review.UNDECIDED, counted.getMessage()));
         }
     }
 

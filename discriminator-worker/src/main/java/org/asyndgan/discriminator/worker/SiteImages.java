@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param heapBytes upper bound of the heap for their indexes; the pixels are on disk
  * @param differences from the run's conventions. The centre must not learn of them, or it could probe the site's
- *     measurements with invented profiles
+ *     measurements with invented profiles. Staff may pass the log to the centre, so it gets only their number
  * @param smallest the training case with the lowest resolution
  */
 record SiteImages(
@@ -120,7 +120,9 @@ record SiteImages(
         SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
         requireSameMeaning(run, dataset);
         List<Warning> differences = run.conventions().compare(read.summary().profile());
-        differences.forEach(warning -> LOG.warn("{}", warning));
+        if (!differences.isEmpty()) {
+            LOG.warn("Some conventions differ from the run's, which the dry run lists count={}", differences.size());
+        }
 
         if (run.image().symmetry().compareTo(read.summary().profile().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");

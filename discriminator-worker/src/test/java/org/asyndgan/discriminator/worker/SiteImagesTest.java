@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** A site with two MR volumes of 32 x 32 x 4 voxels of 1 mm. */
 class SiteImagesTest {
@@ -97,10 +101,22 @@ class SiteImagesTest {
                 SiteImages.cache(state, "mercy"),
                 new byte[16]);
         assertThat(reviewer.review(same)).isInstanceOf(Review.Offer.class);
-        assertThat(reviewer.review(larger)).isInstanceOfSatisfying(Review.Refusal.class, refusal -> {
-            assertThat(refusal.message()).contains("times as small", "--accept spacing-units");
-            assertThat(refusal.participation()).hasToString("awaiting approval");
-        });
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("org.asyndgan.discriminator");
+        logger.addAppender(log);
+
+        Review review = reviewer.review(larger);
+
+        logger.detachAppender(log);
+        assertThat(review).isInstanceOfSatisfying(Review.Refusal.class, refusal -> assertThat(refusal.participation())
+                .hasToString("awaiting approval"));
+        assertThat(review.message()).contains("1 of its conventions", "ADG-220").doesNotContain("small", "spacing");
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("conventions") && line.endsWith("count=1"))
+                .noneMatch(line -> line.contains("small") || line.contains("spacing"));
+        assertThat(dryRun(larger, Map.of())).contains("times as small", "[spacing-units]");
     }
 
     @Test
