@@ -120,7 +120,7 @@ class PredictionTest {
 
     @Test
     void eachRadiographGetsAPictureAsItsMaskEvenBesideADamagedOneOrAScan() throws IOException {
-        learn(1, Fit.CROP, 0, 0, 77);
+        learn(settings(Modality.GREY, 0, 3).with("image.fit", Fit.CROP), 0);
         scan(1).writeDicom(images, "1", "DX");
         scan(1).writeDicom(images, "2", "CR");
         Files.move(images.resolve("20.dcm"), images.resolve("IM2"));
@@ -131,7 +131,7 @@ class PredictionTest {
         assertThat(predict().error()).contains("cut.dcm", "truncated", "1 of 5 images");
 
         for (String mask : List.of("10.png", "IM2.png", "study/30.png")) {
-            assertFindsTheSquare(mask, SIDE * 2, SIDE * 2, 77);
+            assertFindsTheSquare(mask, SIDE * 2, SIDE * 2, 3);
         }
         assertThat(out.resolve("study-40.nii.gz")).exists();
     }
