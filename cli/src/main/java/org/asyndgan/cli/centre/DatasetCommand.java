@@ -79,8 +79,8 @@ public final class DatasetCommand implements Runnable {
                 folder.write(samples, run, known);
                 folder.addResults(samples, run, known, validation, Optional.empty());
 
-                print(samples.expected() + " synthetic images with their masks are in " + target
-                        + "; to train nnU-Net on them:");
+                print(samples.expected() + " synthetic images of run " + run.name() + " and their masks are in "
+                        + target + "; to train nnU-Net on them:");
                 print(folder.nnUNet(folder.run()));
             }
         }

@@ -66,8 +66,9 @@ public final class DeadLettersCommand implements Runnable {
     private void print(DeadLetters found) {
         PrintWriter out = spec.commandLine().getOut();
         if (found.entries().isEmpty()) {
-            out.println("No records were rejected.");
+            out.println("No records were rejected in run " + found.run() + ".");
         } else {
+            out.println("Records that were rejected in run " + found.run() + ":");
             out.printf(ROW, "when", "record", "site", "kind", "reason");
         }
         for (RunTail.Entry<DeadLetter> entry : found.entries()) {

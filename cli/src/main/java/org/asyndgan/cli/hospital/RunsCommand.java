@@ -14,6 +14,7 @@ import org.asyndgan.cli.option.WorkerFlags;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.MissedRuns;
 import org.asyndgan.discriminator.approval.RunReview;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.worker.SitePurge;
@@ -82,9 +83,10 @@ public final class RunsCommand implements Runnable {
                     + ").");
         }
         reviews.forEach(review -> print(String.format("%-24s %s", review.run(), review.state())));
+        decisions.missedRuns().names().forEach(run -> print("Run " + run + " has " + MissedRuns.ADVICE));
         print(
                 reviews.isEmpty()
-                        ? "The site has not seen any runs yet."
+                        ? "The site has not reviewed any runs yet."
                         : "`asyndgan runs show RUN` prints the details of a run.");
         if (decisions.log().history().hasTooManyNewRuns(Instant.now())) {
             print("The site reviews only one new run per hour until you approve or decline one of these.");
@@ -99,7 +101,7 @@ public final class RunsCommand implements Runnable {
             description =
                     "Prints the run file, the data that would leave the site, and changes since the last approved run.")
     void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
-        SiteDecisions decisions = decisions();
+        SiteDecisions decisions = decisionsOn(run);
         RunReview review = decisions.review(run);
         describe(review, decisions);
         String where = (state == null ? "" : " --state " + state) + (site == null ? "" : " --name " + site);
@@ -132,6 +134,7 @@ public final class RunsCommand implements Runnable {
         }
         print("\nState: " + review.state());
         print("Last decision: " + (review.decision().isEmpty() ? "none" : review.decision()));
+        warn(review);
     }
 
     @Command(
@@ -154,11 +157,15 @@ public final class RunsCommand implements Runnable {
         SiteDecisions decisions = decisions();
         decisions.approve(run, confirmed, by());
         print("Run " + run + " is approved." + (decisions.pause().isPresent() ? " The site is paused." : ""));
+        if (sha256 != null) {
+            warn(decisions.review(run));
+        }
     }
 
     /** Shows a run and returns the hash of what was shown. The answer is part of that hash, so it cannot be given unseen. */
     private String confirm(String run) throws IOException {
         SiteDecisions decisions = decisions();
+        decisions.requireNotMissed(run);
         RunReview review = decisions.review(run);
         describe(review, decisions);
         if (!review.isApprovable()) {
@@ -192,7 +199,7 @@ public final class RunsCommand implements Runnable {
                             paramLabel = "TEXT",
                             description = "Reason; it is not sent to the centre.")
                     String note) {
-        SiteDecisions decisions = decisions();
+        SiteDecisions decisions = decisionsOn(run);
         decisions.decline(run, by(), note);
         print("Run " + run + " is declined at this site.");
         decisions.log().history().undeliveredDecline(run).ifPresent(this::print);
@@ -239,6 +246,19 @@ public final class RunsCommand implements Runnable {
     private SiteDecisions decisions() {
         Path folder = state != null ? state : WorkerFlags.defaultState();
         return new SiteDecisions(AuditLog.existing(folder, Optional.ofNullable(site)));
+    }
+
+    /** A missed run can be shown and declined only if the site has reviewed it. */
+    private SiteDecisions decisionsOn(String run) {
+        SiteDecisions decisions = decisions();
+        if (decisions.reviews().stream().noneMatch(review -> review.run().equals(run))) {
+            decisions.requireNotMissed(run);
+        }
+        return decisions;
+    }
+
+    private void warn(RunReview review) {
+        review.warnings().forEach(warning -> print("Warning: " + warning));
     }
 
     private String by() {

@@ -65,7 +65,8 @@ class DatasetCommandIT {
         }
         assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
         RunAdmin.finish(link, run);
-        assertThat(outputOf(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
+        assertThat(outputOf(dataset))
+                .contains("3 synthetic images of run ", " and their masks are in " + out, "nnUNetv2_train");
         assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
         assertThat(out.resolve("README.md"))
                 .content()

@@ -59,7 +59,7 @@ class DeadLettersCommandIT {
 
         assertThat(table.exitCode()).isZero();
         assertThat(table.out().lines())
-                .hasSize(2)
+                .hasSize(3)
                 .last()
                 .asString()
                 .matches("\\S+Z +asyndgan.gradients.mercy.tiny @ 0 +mercy +invalid +" + REASON);
@@ -68,7 +68,7 @@ class DeadLettersCommandIT {
 
     @Test
     void showsTheLatestRunByDefault() {
-        assertThat(ofLatestRun).isEqualTo(elsewhere);
+        assertThat(ofLatestRun).contains("in run tiny").isEqualTo(elsewhere);
     }
 
     @Test

@@ -32,6 +32,9 @@ public enum AuditEvent {
     SENT,
     /** The site is about to reply to the trainer. The text says what leaves, and the details give the round and the totals. */
     REPLIED,
+    /** The site has stored the final model without a score, because it waits for its approved files. */
+    MODEL_STORED,
+
     /** The run and its rounds are finished, or it is replaced, or has been absent for a day. This ends its approval. */
     CLOSED,
     /** A person has deleted the cached images and the trained networks from the state folder. */

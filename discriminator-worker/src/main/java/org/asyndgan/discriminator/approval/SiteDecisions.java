@@ -30,9 +30,10 @@ public record SiteDecisions(AuditLog log) {
      *
      * @param sha256 the {@linkplain RunReview#sha256 hash of that review}
      * @throws CodedException ADG-436 if no run has this name or its latest review has a different hash, ADG-437
-     *     if the site cannot join it, ADG-434 if the log cannot be written
+     *     if the site cannot join it or has missed it, ADG-434 if the log cannot be written
      */
     public void approve(String run, String sha256, String by) {
+        requireNotMissed(run);
         AuditEntry seen = log.history().seen(run);
         String expected = review(run).sha256();
         if (!expected.equalsIgnoreCase(sha256)) {
@@ -88,6 +89,18 @@ public record SiteDecisions(AuditLog log) {
     /** Returns the latest review of a run. Throws ADG-436 if the site has not seen the run. */
     public RunReview review(String run) {
         return log.history().review(run);
+    }
+
+    /** Throws ADG-437 if a run has finished without the site. */
+    public void requireNotMissed(String run) {
+        if (missedRuns().names().contains(run)) {
+            throw new CodedException(ErrorCode.RUN_NOT_APPROVABLE, "Run " + run + " has " + MissedRuns.ADVICE);
+        }
+    }
+
+    /** The runs that have finished without the site. */
+    public MissedRuns missedRuns() {
+        return new MissedRuns(log.sibling(".missed"));
     }
 
     /** The example masks of the open runs. */

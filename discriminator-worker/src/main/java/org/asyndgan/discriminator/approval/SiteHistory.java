@@ -72,6 +72,8 @@ public final class SiteHistory {
             case DENOISER -> denoisers.put(entry.sha256(), entry.text());
             case SENT -> sent.put(entry.sha256(), entry.details());
             case REPLIED -> replied.put(entry.sha256(), entry.details());
+            case MODEL_STORED ->
+                openRun(entry.run(), entry.sha256()).ifPresent(run -> run.modelStored = Optional.of(entry));
             case PAUSED, SHUT_DOWN -> {
                 pause = Optional.of(entry);
                 hasCopyAlarm |=
@@ -102,6 +104,8 @@ public final class SiteHistory {
             newRuns.add(seen);
             run.isOpen = true;
             run.state = "seen";
+            run.hasRounds = Optional.empty();
+            run.modelStored = Optional.empty();
             run.approval = Optional.empty();
         }
     }
@@ -249,6 +253,29 @@ public final class SiteHistory {
         return Optional.ofNullable(sharedData.get(sha256));
     }
 
+    /** Whether the site has ever shared masks in the latest run of this name. */
+    public synchronized boolean hasJoined(String name) {
+        return runs.containsKey(name)
+                && sharedData.containsKey(runs.get(name).seen.sha256());
+    }
+
+    /** Whether a run is open and has rounds, and the site has joined it and has neither declined nor abandoned it. */
+    public synchronized boolean takesPartInRounds(String name) {
+        Run run = runs.get(name);
+        return hasJoined(name)
+                && run.isOpen
+                && !isDeclined(name, run.seen.sha256())
+                && !run.state.startsWith(ParticipationState.FAILED.label())
+                && run.hasRounds();
+    }
+
+    /** The time of a run's {@link AuditEvent#MODEL_STORED} entry, if it has one. */
+    public synchronized Optional<Instant> modelStoredAt(String name) {
+        return Optional.ofNullable(runs.get(name))
+                .flatMap(run -> run.modelStored)
+                .map(entry -> Instant.parse(entry.at()));
+    }
+
     /** The text of the latest {@link AuditEvent#DENOISER} entry of a run file; empty if there is none. */
     public synchronized String denoiser(String sha256) {
         return denoisers.getOrDefault(sha256, "");
@@ -278,7 +305,7 @@ public final class SiteHistory {
             throw new CodedException(
                     ErrorCode.RUN_NOT_SEEN,
                     "The site has not seen run " + name + "; known runs are " + runs.keySet()
-                            + ". A run appears once the centre has opened it and the site's worker is running.");
+                            + ". A run appears once the centre has opened it for this site and the site's worker is running.");
         }
         return runs.get(name).seen;
     }
@@ -306,10 +333,21 @@ public final class SiteHistory {
                 isJoinable && !isApproved,
                 !isDeclined(name, seen.sha256()),
                 seen.text(),
+                isJoinable ? warnings(name) : List.of(),
                 earlier.map(AuditEntry::run).orElse(""),
                 earlier.map(approved -> differences(approved, seen)).orElse(List.of()),
                 seen.runFile(),
                 seen.sha256());
+    }
+
+    private List<String> warnings(String name) {
+        return runs.keySet().stream()
+                .filter(other -> !other.equals(name)
+                        && takesPartInRounds(other)
+                        && modelStoredAt(other).isEmpty())
+                .map(other -> "The site does not have the final model of run " + other + " yet. It works only on the"
+                        + " latest approved run, and the rounds that it misses in another cannot be repeated.")
+                .toList();
     }
 
     private static List<String> differences(AuditEntry approved, AuditEntry seen) {
@@ -342,6 +380,8 @@ public final class SiteHistory {
         boolean explainsPublishedDecline;
         boolean isInUse;
         Optional<AuditEntry> approval = Optional.empty();
+        Optional<AuditEntry> modelStored = Optional.empty();
+        Optional<Boolean> hasRounds = Optional.empty();
         String decision = "";
         String state = "";
 
@@ -350,6 +390,14 @@ public final class SiteHistory {
                 approval = Optional.empty();
                 decision = "";
             }
+        }
+
+        /** Parses the run file only once, because this is asked before every step. */
+        boolean hasRounds() {
+            if (hasRounds.isEmpty()) {
+                hasRounds = Optional.of(RunSettings.fromJson(seen.runFile()).hasRounds());
+            }
+            return hasRounds.get();
         }
 
         void close() {

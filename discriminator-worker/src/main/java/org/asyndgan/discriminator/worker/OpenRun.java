@@ -79,7 +79,7 @@ final class OpenRun {
     }
 
     /** Whether the site would continue if the approved files were restored. */
-    private boolean awaitsFiles(SiteHistory history) {
+    boolean awaitsFiles(SiteHistory history) {
         if (review() instanceof Refusal refusal) {
             boolean wasApproved = history.approvedTerms(sha256).isPresent();
             return refusal.participation().equals(Review.DATA_CHANGED)

@@ -2,7 +2,6 @@ package org.asyndgan.discriminator.worker;
 
 import java.util.List;
 import java.util.function.Consumer;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.algorithm.round.SiteModels;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.runtime.telemetry.EventType;
@@ -25,7 +24,7 @@ final class RoundReporter implements RoundTask.Observer {
     private final SiteView view;
     private final ReplyLedger ledger;
     private final SiteModels models;
-    private final Consumer<CodedException> onFailure;
+    private final Consumer<RuntimeException> onFailure;
     private final Runnable onFinish;
     private String lastActivity = "";
 
@@ -34,7 +33,7 @@ final class RoundReporter implements RoundTask.Observer {
             SiteView view,
             ReplyLedger ledger,
             SiteModels models,
-            Consumer<CodedException> onFailure,
+            Consumer<RuntimeException> onFailure,
             Runnable onFinish) {
         this.telemetry = telemetry;
         this.view = view;
@@ -54,7 +53,7 @@ final class RoundReporter implements RoundTask.Observer {
     }
 
     @Override
-    public void failed(CodedException error) {
+    public void failed(RuntimeException error) {
         onFailure.accept(error);
     }
 

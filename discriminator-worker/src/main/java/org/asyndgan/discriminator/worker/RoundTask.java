@@ -35,9 +35,9 @@ final class RoundTask implements RunTask {
             return work;
         } catch (ConsentEndedException e) {
             isInterrupted = true;
-        } catch (CodedException e) {
+        } catch (RuntimeException e) {
             isInterrupted = true;
-            if (e.code() == ErrorCode.UNET_DIVERGED) {
+            if (e instanceof CodedException coded && coded.code() == ErrorCode.UNET_DIVERGED) {
                 // A worker that serves only this run exits next.
                 rounds.leave();
             }
@@ -68,8 +68,8 @@ final class RoundTask implements RunTask {
 
         void working(String activity);
 
-        /** Abandons the run, or throws the error. */
-        void failed(CodedException error);
+        /** Pauses or abandons the run, or throws the error. */
+        void failed(RuntimeException error);
 
         void finished();
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -16,6 +15,7 @@ import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.FileList;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.protocol.Participation;
@@ -58,6 +58,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
     private final SitePolicy policy;
     private final CaseCache cache;
     private final ApprovedFiles files;
+    private final FileNameFilter filter;
     /** The result of the latest review. */
     private Optional<PreparedRun> lastReviewed = Optional.empty();
 
@@ -81,6 +82,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         this.policy = policy;
         this.cache = cache;
         this.files = new ApprovedFiles(Path.of(properties.data()), cache, decisions.log());
+        this.filter = new FileNameFilter(Path.of(properties.data()));
     }
 
     /** Checks the policy first, so that no file is read for a run that violates it. */
@@ -89,13 +91,14 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         try {
             requireNoEarlierPrivacy(run);
             policy.check(run);
-            run.requireNetworksFit();
+            requireNetworksFit(run);
             Review review = reviewFiles(run);
             return review instanceof Review.Offer ? otherConventions(run).orElse(review) : review;
-        } catch (CodedException | IllegalArgumentException e) {
-            CodedException error = e instanceof CodedException coded
-                    ? coded
-                    : new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
+        } catch (RuntimeException e) {
+            CodedException detailed = CodedException.in(e)
+                    .orElseGet(() -> new DatasetException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e));
+            view.refusedRun(run.name(), detailed.getMessage());
+            CodedException error = filter.redactCoded(detailed);
             Participation participation =
                     switch (error.code()) {
                         case PRIVACY_REMOVED -> Participation.failed(error.code());
@@ -118,6 +121,14 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         }
     }
 
+    private static void requireNetworksFit(RunSettings run) {
+        try {
+            run.requireNetworksFit();
+        } catch (IllegalArgumentException e) {
+            throw new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
+        }
+    }
+
     /** An automatic approval would otherwise continue such a run without the protection that was agreed to. */
     private void requireNoEarlierPrivacy(RunSettings run) {
         if (decisions.log().history().wasApprovedWithDifferentialPrivacy(run.name())) {
@@ -137,11 +148,10 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             return offer(run, approved.get());
         }
         if (approved.isEmpty()) {
-            return offer(run, reading(run, files::current));
+            return offer(run, files.current());
         }
-        Optional<Review.Offer> again = sharedData(run).isEmpty()
-                ? Optional.of(offer(run, reading(run, files::current)))
-                : offerAgain(run, approved.get());
+        Optional<Review.Offer> again =
+                sharedData(run).isEmpty() ? Optional.of(offer(run, files.current())) : offerAgain(run, approved.get());
         view.refusedRun(run.name(), "Changes since the approval: " + Listing.some(changes));
         String changed =
                 "Approved files are missing or have changed; they are listed in " + files.changesFile(run) + ".";
@@ -152,7 +162,10 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         }
         return new Review.Refusal(
                 Review.DATA_CHANGED,
-                changed + " Restore them, and the site continues within a minute. To withdraw, decline the run.");
+                changed + " Restore them, and the site continues within a minute. A new approval is possible only while"
+                        + " all training cases are unchanged."
+                        + (run.hasRounds() ? " The site stores the final model even while it waits." : "")
+                        + " To withdraw, decline the run.");
     }
 
     /** Offers changed files for a new approval if the training images are still those whose masks the centre has. */
@@ -162,7 +175,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
                     .filter(list -> list.changes().isEmpty())
                     .map(list -> offer(run, list))
                     .filter(offer -> sharedData(run).equals(Optional.of(offer.data())));
-        } catch (CodedException | IllegalArgumentException e) {
+        } catch (RuntimeException e) {
             return Optional.empty();
         }
     }
@@ -172,10 +185,8 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         if (heldBytes == 0) {
             view.releaseImages();
         }
-        SiteImages images = reading(
-                run,
-                () -> SiteImages.read(
-                        properties, SiteImages.checked(properties, () -> files.open(list)), cache, run, heldBytes));
+        SiteFolder cases = SiteImages.checked(properties, () -> files.open(list));
+        SiteImages images = SiteImages.read(properties, cases, cache, run, heldBytes);
         PreparedRun prepared = prepare(images);
         lastReviewed = Optional.of(prepared);
         SharedMasks masks = prepared.masks();
@@ -240,16 +251,6 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
                 ? new Participation(ParticipationState.AWAITING_APPROVAL, reason)
                 : new Participation(
                         ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
-    }
-
-    /** Shows an error of reading the data on the site's page, and throws it without file names. */
-    private <T> T reading(RunSettings run, Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (RuntimeException e) {
-            view.refusedRun(run.name(), String.valueOf(e.getMessage()));
-            throw SiteImages.withoutFileNames(properties, e);
-        }
     }
 
     /** Returns the run that was reviewed last, and pins its images in the cache until the context is closed. */

@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +105,10 @@ record SiteImages(
         SiteFolder folder = cases.numberedAs(run.classTable());
         Optional<String> conflict = run.classTable().conflictWith(folder);
         if (conflict.isPresent() && !properties.accepted().contains(WarningCode.CLASS_NAMES)) {
-            throw SettingsException.refused(conflict.get());
+            // Inferred classes are named after label files, so the text is no longer about settings alone.
+            throw folder.description().isInferred()
+                    ? new DatasetException(ErrorCode.SETTING_INVALID, conflict.get() + ".")
+                    : SettingsException.refused(conflict.get());
         }
         DatasetFolder alone = new DatasetFolder(Path.of(properties.data()), List.of(folder));
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
@@ -167,27 +169,6 @@ record SiteImages(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
                     "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with --generator-site-code 0.");
         }
-    }
-
-    /**
-     * Sanitizes an error from {@link #list} or {@link #read} for logs and {@code /health}. Messages from the image
-     * readers contain file names and patient ids, so only the error code is kept.
-     */
-    static CodedException withoutFileNames(SiteProperties properties, RuntimeException error) {
-        if (error instanceof CodedException coded
-                && (coded instanceof SettingsException
-                        || coded.code() == ErrorCode.OUT_OF_MEMORY
-                        || coded.code() == ErrorCode.CACHE_UNUSABLE
-                        || coded.code() == ErrorCode.STATE_FOLDER_UNUSABLE
-                        || coded.code() == ErrorCode.STYLE_WITHOUT_CHANNEL
-                        || !Files.isDirectory(Path.of(properties.data())))) {
-            return coded;
-        }
-        return new CodedException(
-                CodedException.in(error).map(CodedException::code).orElse(ErrorCode.RUN_UNSUITABLE),
-                "The files in " + properties.data()
-                        + " cannot be used, or do not fit the run. Logs omit patient file names. For details, run"
-                        + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.");
     }
 
     /** Returns the masks that the site would share. */

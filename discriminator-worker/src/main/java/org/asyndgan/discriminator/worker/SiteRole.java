@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -34,7 +33,7 @@ import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.CaseCache;
-import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.kafka.link.SiteRoundLink;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -78,6 +77,7 @@ final class SiteRole implements WorkerRole {
     private final SiteDecisions decisions;
     private final RunReviewer reviewer;
     private final SiteRuns runs;
+    private final FileNameFilter filter;
     private final Optional<LockFile> lock;
     private final boolean servesOneRun;
 
@@ -98,13 +98,14 @@ final class SiteRole implements WorkerRole {
         this.servesOneRun = worker.run() != null;
         CaseCache cache = SiteImages.cache(state, properties.site() + (servesOneRun ? ".run-" + worker.run() : ""));
         this.view = view;
+        this.filter = new FileNameFilter(Path.of(properties.data()));
         var policy = new SitePolicy(policyProperties, arguments.runFlags());
         // With an open run the worker must start in any case, to serve it or to tell the centre why it cannot.
         if (decisions.log().history().openRuns().isEmpty()) {
             try {
                 SiteImages.list(properties);
             } catch (RuntimeException e) {
-                throw SiteImages.withoutFileNames(properties, e);
+                throw filter.redact(e);
             }
         }
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
@@ -114,6 +115,7 @@ final class SiteRole implements WorkerRole {
         this.runs = new SiteRuns(
                 reviewer,
                 manifests,
+                new FinalModelFetcher(link, properties.site(), state, InstantSource.system())::fetch,
                 decisions,
                 policy.approval(),
                 Optional.ofNullable(worker.run()),
@@ -162,6 +164,11 @@ final class SiteRole implements WorkerRole {
     }
 
     @Override
+    public Optional<RuntimeException> redact(Throwable error) {
+        return Optional.of(filter.redact(error));
+    }
+
+    @Override
     public void announce() {
         runs.reconnected();
     }
@@ -185,7 +192,10 @@ final class SiteRole implements WorkerRole {
 
     private void abandon(RunSettings run, CodedException error) {
         runs.giveUp(run, error);
-        LOG.warn("Abandoned run={} because={}", run.name(), error.getMessage());
+        LOG.warn(
+                "Abandoned run={} because={}",
+                run.name(),
+                filter.redactCoded(error).getMessage());
         view.state("waiting for a run");
         view.refusedRun(run.name(), error.getMessage());
     }
@@ -230,16 +240,24 @@ final class SiteRole implements WorkerRole {
                 name -> snapshots(folder.resolve(name), identity(prepared), new SnapshotWarnings()),
                 properties.sendWeights(),
                 LocalSite.keyedRandomOf(run, properties.site(), secret));
-        // The scores read the test cases' files, whose names must not reach the log.
-        Consumer<CodedException> onFailure = error -> abandon(
-                run, error instanceof DatasetException ? SiteImages.withoutFileNames(properties, error) : error);
         return new RoundTask(
                 rounds,
                 System::nanoTime,
-                new RoundReporter(context.telemetry(), view, ledger, models, onFailure, () -> {
+                new RoundReporter(context.telemetry(), view, ledger, models, error -> failInRounds(run, error), () -> {
                     runs.endRounds(run);
                     finished();
                 }));
+    }
+
+    /** The scores read the test cases' files, and can meet a change before the periodic check does. */
+    private void failInRounds(RunSettings run, RuntimeException error) {
+        if (!(error instanceof TransportException) && runs.leaveIfFilesHaveChanged()) {
+            return;
+        }
+        if (!(error instanceof CodedException coded)) {
+            throw error;
+        }
+        abandon(run, coded);
     }
 
     private TrainingIdentity identity(PreparedRun prepared) {

@@ -14,20 +14,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.approval.MissedRuns;
 import org.asyndgan.discriminator.approval.SiteDecisions;
-import org.asyndgan.discriminator.approval.SiteHistory;
 import org.asyndgan.discriminator.worker.Announcer.Announcement;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.discriminator.worker.Review.Offer;
 import org.asyndgan.discriminator.worker.Review.Refusal;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.RunSelector;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
@@ -58,6 +58,8 @@ final class SiteRuns implements RunSelector {
     private final ReviewedRuns.Reviewer reviewer;
     private final ReviewedRuns runs;
     private final Announcer announcer;
+    private final Predicate<RunSettings> fetchesModel;
+    private final MissedRuns missed;
     private final AuditLog log;
     private final Approval approval;
     private final Optional<String> onlyRun;
@@ -79,13 +81,18 @@ final class SiteRuns implements RunSelector {
     /** The names of the runs that the generator has finished, and whose rounds are not over at this site. */
     private Set<String> inRounds = Set.of();
 
+    /** The names of all runs that the generator had finished at the last selection. */
+    private Optional<Set<String>> lastFinished = Optional.empty();
+
     private Instant filesCheckedAt = Instant.MIN;
 
     private boolean isShutDown;
 
+    /** {@code fetchesModel} stores a run's final model without reading the site's files, and says whether it has. */
     SiteRuns(
             ReviewedRuns.Reviewer reviewer,
             Announcer.Manifests manifests,
+            Predicate<RunSettings> fetchesModel,
             SiteDecisions decisions,
             Approval approval,
             Optional<String> onlyRun,
@@ -94,6 +101,8 @@ final class SiteRuns implements RunSelector {
         this.reviewer = reviewer;
         this.runs = new ReviewedRuns(reviewer, manifests, decisions, health, clock);
         this.announcer = new Announcer(manifests, decisions.log(), health);
+        this.fetchesModel = fetchesModel;
+        this.missed = decisions.missedRuns();
         this.log = decisions.log();
         this.approval = approval;
         this.onlyRun = onlyRun;
@@ -115,7 +124,9 @@ final class SiteRuns implements RunSelector {
         }
         if (active.isPresent()) {
             leaveIfObsolete();
-            leaveIfFilesHaveChanged();
+            if (clock.instant().isAfter(filesCheckedAt.plus(FILE_CHECK_INTERVAL))) {
+                leaveIfFilesHaveChanged();
+            }
             if (!target().is(JOINED)) {
                 return Optional.empty();
             }
@@ -134,9 +145,18 @@ final class SiteRuns implements RunSelector {
 
     @Override
     public Set<String> finished(Set<String> names) {
+        if (!lastFinished.equals(Optional.of(names))) {
+            missed.replace(names.stream()
+                    .filter(name -> !log.history().hasJoined(name))
+                    .sorted()
+                    .toList());
+            lastFinished = Optional.of(names);
+        }
         Set<String> continuing = new HashSet<>();
         for (AuditEntry seen : log.history().openRuns()) {
-            if (names.contains(seen.run()) && awaitsModel(seen)) {
+            if (names.contains(seen.run())
+                    && serves(seen.run())
+                    && log.history().takesPartInRounds(seen.run())) {
                 continuing.add(seen.run());
             } else if (names.contains(seen.run())) {
                 close(seen);
@@ -144,17 +164,6 @@ final class SiteRuns implements RunSelector {
         }
         inRounds = continuing;
         return names.stream().filter(name -> !continuing.contains(name)).collect(Collectors.toSet());
-    }
-
-    /** Only a site that has joined a run takes part in its rounds. */
-    private boolean awaitsModel(AuditEntry seen) {
-        SiteHistory history = log.history();
-        return serves(seen.run())
-                && history.sharedData(seen.sha256()).isPresent()
-                && !history.isDeclined(seen.run(), seen.sha256())
-                && !history.state(seen.run()).startsWith(ParticipationState.FAILED.label())
-                && (inRounds.contains(seen.run())
-                        || RunSettings.fromJson(seen.runFile()).hasRounds());
     }
 
     boolean isInRounds(RunSettings run) {
@@ -187,14 +196,15 @@ final class SiteRuns implements RunSelector {
         }
     }
 
-    /** The next activation reviews the run, and so finds out what has changed. */
-    private void leaveIfFilesHaveChanged() {
-        if (target().is(JOINED) && clock.instant().isAfter(filesCheckedAt.plus(FILE_CHECK_INTERVAL))) {
-            if (reviewer.hasChangedFiles(active.orElseThrow().run())) {
-                setTarget(Review.DATA_CHANGED);
-            }
-            filesCheckedAt = clock.instant();
+    /** Returns whether it has ended the active task. The next activation reviews the run, and finds what has changed. */
+    boolean leaveIfFilesHaveChanged() {
+        boolean leaves = target().is(JOINED)
+                && reviewer.hasChangedFiles(active.orElseThrow().run());
+        if (leaves) {
+            setTarget(Review.DATA_CHANGED);
         }
+        filesCheckedAt = clock.instant();
+        return leaves;
     }
 
     /** Applies the latest decisions to the active run, and returns its new target. */
@@ -215,6 +225,9 @@ final class SiteRuns implements RunSelector {
                 if (update(runs.get(run), latest.isPresent()).is(JOINED)) {
                     latest = Optional.of(run);
                 }
+                if (isInRounds(run) && pause.isEmpty() && runs.get(run).awaitsFiles(log.history())) {
+                    awaitModelWithoutFiles(run);
+                }
                 if (onlyRun.isPresent() && runs.get(run).review() instanceof Refusal refusal) {
                     throw new CodedException(
                             ErrorCode.RUN_MISMATCH, "Cannot join run " + run.name() + ". " + refusal.message());
@@ -222,6 +235,17 @@ final class SiteRuns implements RunSelector {
             }
         }
         return latest;
+    }
+
+    /** The run stays open for a while after the model is stored, so that the site can score it if the files come back. */
+    private void awaitModelWithoutFiles(RunSettings run) {
+        Optional<Instant> storedAt = log.history().modelStoredAt(run.name());
+        if (storedAt.isEmpty() && fetchesModel.test(run)) {
+            log.append(AuditEntry.ofWorker(run, AuditEvent.MODEL_STORED, ""));
+        } else if (storedAt.isPresent()
+                && clock.instant().isAfter(storedAt.get().plus(RoundTask.MAX_SILENCE))) {
+            endRounds(run);
+        }
     }
 
     private boolean serves(String name) {

@@ -8,6 +8,7 @@ let shownEntries;
 const events = {
   STARTED: 'worker started', SEEN: 'run seen', APPROVED: 'approved', AUTO_APPROVED: 'approved automatically', DECLINED: 'declined',
   PAUSED: 'paused', SHUT_DOWN: 'shut down', RESUMED: 'resumed', STATE: 'state changed', SENT: 'sent so far', CLOSED: 'run closed',
+  REPLIED: 'reply to the trainer', MODEL_STORED: 'final model stored',
   DENOISER: 'denoiser', SHARING: 'first joined, with data', WITHDRAWN: 'centre told of the decline', PURGED: 'images and networks purged', LOST: 'entry lost', UNREADABLE: 'unreadable line',
 };
 
@@ -68,6 +69,7 @@ function card(review, refusal, alarmTime, decide) {
     list(review.differences),
     collapsible(`Run file, SHA-256 ${review.runFileSha256}`, element('pre', review.runFile)),
     element('p', review.decision ? `Last decision: ${review.decision}.` : 'Nobody has decided yet.', 'note'),
+    ...(review.isApprovable ? review.warnings.map((warning) => element('p', warning, 'alert')) : []),
     buttons);
   created.className = 'run';
   created.open = needsPerson(review);

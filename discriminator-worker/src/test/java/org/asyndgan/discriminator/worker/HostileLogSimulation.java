@@ -241,6 +241,7 @@ class HostileLogSimulation {
             runs = new SiteRuns(
                     this,
                     this,
+                    run -> false,
                     openDecisions(),
                     Approval.MANUAL,
                     Optional.empty(),

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
@@ -29,6 +26,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -190,6 +188,20 @@ class SiteImagesTest {
     }
 
     @Test
+    void keepsClassesThatAreNamedAfterFilesOutOfLoggedErrors() throws IOException {
+        accepted = List.of();
+        Files.delete(folder.resolve("data/dataset.json"));
+        for (int i = 0; i < 2; i++) {
+            Files.delete(folder.resolve("data/labels/doe-" + i + ".nii"));
+            write("labels/doe-" + i + "/doe-lesion.nii", p -> distance(p) < 4 ? 1 : 0);
+        }
+        RunSettings run = RUN.with("image.classNames", List.of("background", "liver"));
+
+        assertThatThrownBy(() -> read(run, 0)).hasMessageContainingAll("doe-lesion", "liver", "ADG-503");
+        assertThat(logged(run, 0)).hasMessageContaining("ADG-503");
+    }
+
+    @Test
     void theDryRunReportsThatBodyMasksLeaveTheSite() throws IOException {
         assertThat(dryRun(Map.of())).contains("BODY MASK", "--withhold-body").doesNotContain("doe-");
         assertThat(sharedClasses()).containsExactly(0, 1, 2);
@@ -211,8 +223,8 @@ class SiteImagesTest {
 
     /** Returns the error of a refused run as the log and /health show it, after checking that it names no file. */
     private CodedException logged(RunSettings run, long heldBytes) {
-        CodedException error = SiteImages.withoutFileNames(
-                properties(), catchThrowableOfType(RuntimeException.class, () -> read(run, heldBytes)));
+        CodedException error = new FileNameFilter(folder.resolve("data"))
+                .redactCoded(catchThrowableOfType(CodedException.class, () -> read(run, heldBytes)));
         assertThat(error).hasMessageNotContaining("doe-").hasNoCause();
         return error;
     }
@@ -266,18 +278,7 @@ class SiteImagesTest {
         return Math.hypot(voxel % 32 - 15.5, voxel / 32 % 32 - 15.5);
     }
 
-    /** Writes a NIfTI-1 file with 8-bit voxels and an identity orientation. */
     private void write(String name, IntUnaryOperator voxel) throws IOException {
-        ByteBuffer file = ByteBuffer.allocate(352 + 32 * 32 * 4)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(0, 348);
-        file.position(40).asShortBuffer().put(new short[] {3, 32, 32, 4, 1, 1, 1, 1});
-        file.putShort(70, (short) 2).putShort(72, (short) 8).putFloat(108, 352).putShort(252, (short) 1);
-        file.position(76).asFloatBuffer().put(new float[] {1, 1, 1, 1});
-        file.position(344).put(new byte[] {'n', '+', '1', 0}).position(352);
-        IntStream.range(0, 32 * 32 * 4).forEach(p -> file.put((byte) voxel.applyAsInt(p)));
-        Path path = folder.resolve("data").resolve(name);
-        Files.createDirectories(path.getParent());
-        Files.write(path, file.array());
+        TinySites.writeVolume(folder.resolve("data").resolve(name), voxel);
     }
 }

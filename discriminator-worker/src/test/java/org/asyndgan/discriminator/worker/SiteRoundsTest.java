@@ -85,6 +85,25 @@ class SiteRoundsTest implements SiteRoundLog {
     }
 
     @Test
+    void aModelThatIsStoredWithoutDataHasTheSitesLabelValuesAndMovesNothingAside() throws IOException {
+        site(3, 0);
+        models().claim("run images");
+        work(0);
+
+        SiteModels.withoutData(RUN, "run", model("")).keepFinal(network(3));
+        models().claim("run images");
+
+        NetworkFile stored = NetworkFile.read(model(ModelFiles.FINAL));
+        assertThat(SegmentationTraining.weightsIn(stored, RUN))
+                .isEqualTo(network(3).weights());
+        assertThat(stored.find(LabelLegend.METADATA, LabelLegend.class)
+                        .orElseThrow()
+                        .values())
+                .containsExactly(0, 7);
+        assertThat(model(SiteModels.SUMMARY)).content().contains("NO SCORE", "approved files");
+    }
+
+    @Test
     void withoutAgreementItSendsTwoScoresAndNoWeightsAndStillGetsTheModel() throws IOException {
         site(8, 5);
         sendsWeights = false;

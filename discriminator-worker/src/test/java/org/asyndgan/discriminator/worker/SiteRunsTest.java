@@ -55,6 +55,8 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     private RunSettings misfit = MISFIT;
     private boolean hasChangedFiles;
     private boolean isUnreadable;
+    private boolean isModelPublished;
+    private int storedModels;
     private boolean rejectsManifests;
     private boolean hasPublishedDecline;
     private Instant now = Instant.now();
@@ -74,6 +76,71 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
         runs.endRounds(WITH_ROUNDS);
         assertThat(runs.finished(Set.of("old"))).containsExactly("old");
+    }
+
+    @Test
+    void aSiteWithChangedFilesStoresTheModelOnceAndLaterClosesTheRun() {
+        SiteRuns runs = inRoundsWithChangedFiles();
+        selectAfter(Duration.ZERO, runs);
+
+        isModelPublished = true;
+        selectAfter(Duration.ofMinutes(1), runs);
+        selectAfter(Duration.ofDays(3), runs);
+
+        assertThat(storedModels).isEqualTo(1);
+        assertThat(runs.finished(Set.of("old"))).isEmpty();
+        selectAfter(Duration.ofDays(2), runs);
+        assertThat(runs.finished(Set.of("old"))).containsExactly("old");
+        assertThat(published).last().asString().contains("paused", "ADG-452");
+    }
+
+    @Test
+    void aSiteThatAPersonHasPausedStoresNoModel() {
+        SiteRuns runs = inRoundsWithChangedFiles();
+        isModelPublished = true;
+        decide(AuditEvent.PAUSED);
+
+        selectAfter(Duration.ofMinutes(1), runs);
+
+        assertThat(storedModels).isZero();
+    }
+
+    private SiteRuns inRoundsWithChangedFiles() {
+        joined(WITH_ROUNDS);
+        hasChangedFiles = true;
+        SiteRuns runs = start(Approval.MANUAL);
+        runs.finished(Set.of("old"));
+        return runs;
+    }
+
+    private void selectAfter(Duration wait, SiteRuns runs) {
+        now = now.plus(wait);
+        assertThat(runs.select(List.of(WITH_ROUNDS))).isEmpty();
+    }
+
+    @Test
+    void theReviewOfAnotherRunWarnsUntilTheModelHasArrived() {
+        SiteRuns runs = joined(WITH_ROUNDS);
+        runs.select(List.of(NEW, WITH_ROUNDS));
+
+        assertThat(person().review("new").warnings()).singleElement().asString().contains("model of run old");
+        assertThat(person().review("old").warnings()).isEmpty();
+        runs.endRounds(WITH_ROUNDS);
+        assertThat(person().review("new").warnings()).isEmpty();
+    }
+
+    @Test
+    void aRunThatHasFinishedWithoutTheSiteIsExplainedWhetherOrNotItWasReviewed() {
+        SiteRuns runs = joined(OLD);
+        runs.select(List.of(NEW, OLD));
+
+        runs.finished(Set.of("old", "new", "unseen"));
+
+        assertThat(person().missedRuns().names()).containsExactly("new", "unseen");
+        for (String run : List.of("new", "unseen")) {
+            assertThatThrownBy(() -> person().approve(run, "", "Ada"))
+                    .hasMessageContainingAll("finished without this site", "centre for the model", "ADG-437");
+        }
     }
 
     @Test
@@ -367,7 +434,15 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
         person().decline("old", "Ada", "");
         runs.select(List.of(OLD));
-        new SiteRuns(this, this, person(), Approval.MANUAL, Optional.of("new"), new WorkerHealth(), clock)
+        new SiteRuns(
+                        this,
+                        this,
+                        this::fetchModel,
+                        person(),
+                        Approval.MANUAL,
+                        Optional.of("new"),
+                        new WorkerHealth(),
+                        clock)
                 .select(List.of(OLD));
 
         assertThat(published).hasSize(2).containsOnly("old " + RunFacts.DECLINED_BY_PERSON);
@@ -662,7 +737,8 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     }
 
     private SiteRuns start(Approval approval) {
-        return new SiteRuns(this, this, person(), approval, Optional.empty(), new WorkerHealth(), clock);
+        return new SiteRuns(
+                this, this, this::fetchModel, person(), approval, Optional.empty(), new WorkerHealth(), clock);
     }
 
     private void approve(RunSettings run) {
@@ -676,6 +752,12 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
             }
             Files.write(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }));
+    }
+
+    private boolean fetchModel(RunSettings run) {
+        assertThat(run).isEqualTo(WITH_ROUNDS);
+        storedModels += isModelPublished ? 1 : 0;
+        return isModelPublished;
     }
 
     @Override

@@ -20,8 +20,11 @@ import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Telemetry;
 
 /**
- * Selects a worker's run: the named one, or else the latest unfinished run that meets the worker's conditions. For a
- * site, the run must also be open and have topics for that site. A role's {@link RunSelector} can override this.
+ * Selects a worker's run: the named one, or else the latest that meets the worker's conditions. For a site, the run
+ * must also be open and have topics for that site. A role's {@link RunSelector} can override this.
+ *
+ * <p>A worker that serves one run and has no name for it follows the latest run until the generator has finished one.
+ * If its role has already completed that run, it waits for the next.
  */
 @Singleton
 final class RunChoice {
@@ -38,6 +41,9 @@ final class RunChoice {
     private final Map<String, Boolean> hasTopics = new HashMap<>();
     private long topicsQueriedAt = System.nanoTime();
     private Optional<String> only;
+
+    /** The latest run that was passed over, because the role has completed it. */
+    private Optional<String> completed = Optional.empty();
 
     RunChoice(WorkerRole role, WorkerProperties properties, WorkerArguments arguments, Telemetry telemetry) {
         this.only = Optional.ofNullable(properties.run());
@@ -76,18 +82,32 @@ final class RunChoice {
                 .filter(run -> only.map(run.name()::equals).orElse(true))
                 .filter(run -> accepted.computeIfAbsent(run.name(), name -> accepts(run)))
                 .findFirst();
-        if (chosen.isPresent() && !role.followsLatestRun()) {
-            only = chosen.map(RunSettings::name);
+        if (chosen.isEmpty() || only.isPresent() || role.followsLatestRun()) {
+            return chosen;
         }
-        return chosen;
+        return latestFirst.contains(new RunStatus(chosen.get(), true)) ? commitTo(chosen.get()) : chosen;
+    }
+
+    private Optional<RunSettings> commitTo(RunSettings finished) {
+        Optional<String> name = Optional.of(finished.name());
+        if (completed.equals(name) || role.hasCompleted(finished)) {
+            completed = name;
+            return Optional.empty();
+        }
+        only = name;
+        return Optional.of(finished);
     }
 
     boolean staysWith(RunSettings run, RunCatalog catalog) {
-        return !role.followsLatestRun() || select(catalog).equals(Optional.of(run));
+        boolean isCommitted = only.isPresent() && !role.followsLatestRun();
+        return isCommitted || select(catalog).equals(Optional.of(run));
     }
 
     void done(RunSettings run) {
         done.add(run.name());
+        if (!role.followsLatestRun()) {
+            only = Optional.of(run.name());
+        }
     }
 
     boolean isDone(RunSettings run) {
@@ -102,6 +122,10 @@ final class RunChoice {
 
     /** Describes what the worker is waiting for while no run is selected. */
     String waitingFor() {
+        if (completed.isPresent()) {
+            return "the generator to open a new run, because run " + completed.get() + " is over; --run "
+                    + completed.get() + " repeats its results";
+        }
         return role.selector()
                 .flatMap(RunSelector::waitingFor)
                 .orElseGet(() -> "the generator to open "

@@ -66,6 +66,18 @@ final class WorkerLoop {
     }
 
     void run(String kind) {
+        try {
+            connectAndWork(kind);
+        } catch (RuntimeException | Error e) {
+            Optional<RuntimeException> redacted = role.redact(e);
+            if (redacted.isPresent()) {
+                throw redacted.get();
+            }
+            throw e;
+        }
+    }
+
+    private void connectAndWork(String kind) {
         MDC.put("worker", kind);
         role.site().ifPresent(site -> MDC.put("site", site.slug()));
         connections.watch(link);

@@ -1,6 +1,7 @@
 package org.asyndgan.runtime;
 
 import java.util.Optional;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 
 /** The behaviour of one kind of worker. By default it works on a single run: the named one, or else the latest. */
@@ -17,6 +18,16 @@ public interface WorkerRole {
     /** Whether the worker moves on to each newer run, unless one run is named. */
     default boolean followsLatestRun() {
         return site().isPresent();
+    }
+
+    /** Whether nothing is left to do in a run that the generator has finished. Only a named run is then opened again. */
+    default boolean hasCompleted(RunSettings run) {
+        return false;
+    }
+
+    /** Returns what may be printed and logged of an error that ends the worker; empty if that is the error itself. */
+    default Optional<RuntimeException> redact(Throwable error) {
+        return Optional.empty();
     }
 
     /** The role's custom run selection, if any. It must apply the worker's conditions and named run itself. */

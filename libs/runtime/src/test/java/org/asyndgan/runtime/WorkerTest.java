@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.asyndgan.runtime.setting.WorkerArguments;
@@ -84,6 +85,31 @@ class WorkerTest {
         }
     }
 
+    @Test
+    void printsOnlyWhatTheRoleLeavesOfAnError() {
+        var role = new WorkerRole() {
+            @Override
+            public void announce() {
+                throw new AssertionError("jane-doe");
+            }
+
+            @Override
+            public RunTask open(RunContext context) {
+                return () -> 0;
+            }
+
+            @Override
+            public Optional<RuntimeException> redact(Throwable error) {
+                return Optional.of(new IllegalStateException("redacted"));
+            }
+        };
+
+        int code = run(Map.of("asyndgan.http.port", 0), role);
+
+        assertThat(code).isEqualTo(Worker.FAILED);
+        assertThat(stderr.toString(StandardCharsets.UTF_8)).contains("redacted").doesNotContain("jane-doe");
+    }
+
     private static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
@@ -101,12 +127,15 @@ class WorkerTest {
 
     /** Runs a worker against ports where nothing listens. */
     private int run(Map<String, Object> flags) {
+        return run(flags, context -> {
+            throw new AssertionError("There is no run to open");
+        });
+    }
+
+    private int run(Map<String, Object> flags, WorkerRole role) {
         Map<String, Object> all = new HashMap<>(flags);
         all.put("asyndgan.link.brokers", "127.0.0.1:1");
         all.put("asyndgan.link.registry", "http://127.0.0.1:1");
-        WorkerRole role = context -> {
-            throw new AssertionError("There is no run to open");
-        };
         return Worker.runUntil(stop, "test", new WorkerArguments(all, Map.of(), UnaryOperator.identity()), role);
     }
 }

@@ -277,7 +277,9 @@ public final class SegmentationTraining implements AutoCloseable {
     public NetworkFile file(Map<String, String> more) {
         Map<String, String> metadata = new TreeMap<>(more);
         metadata.put("step", Long.toString(bestStep));
-        metadata.put(BrightnessRange.METADATA, StateJson.write(BrightnessRange.of(trainedOn)));
+        if (!trainedOn.isEmpty()) {
+            metadata.put(BrightnessRange.METADATA, StateJson.write(BrightnessRange.of(trainedOn)));
+        }
         return NetworkFile.of("segmentation", run, network.parameters(), metadata);
     }
 

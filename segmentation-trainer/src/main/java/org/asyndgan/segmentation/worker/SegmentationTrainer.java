@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.link.TrainerRoundLink;
+import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.port.TrainerRoundLog;
 import org.asyndgan.runtime.RunContext;
@@ -18,6 +20,7 @@ import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.WorkerRole;
 import org.asyndgan.runtime.setting.SettingsException;
 import org.asyndgan.runtime.setting.WorkerArguments;
+import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
 import org.asyndgan.unet.UNetScore;
 
@@ -39,16 +42,21 @@ public final class SegmentationTrainer implements WorkerRole {
     public static final String ROUNDS_FILE = "rounds.json";
 
     private final SegmenterProperties properties;
+    private final WorkerProperties worker;
+    private final LinkSettings link;
     private final Optional<Consumer<TrainerResult>> report;
 
     /** Validates the local settings immediately, because the run may not start for days. */
-    SegmentationTrainer(SegmenterProperties properties, Optional<Report> report) {
+    SegmentationTrainer(
+            SegmenterProperties properties, WorkerProperties worker, LinkSettings link, Optional<Report> report) {
         for (String folder : properties.testFolders()) {
             if (!Files.exists(Path.of(folder))) {
                 throw SettingsException.refused("--test folder " + folder + " does not exist; check the path");
             }
         }
         this.properties = properties;
+        this.worker = worker;
+        this.link = link;
         this.report = report.map(Report::consumer);
     }
 
@@ -69,11 +77,28 @@ public final class SegmentationTrainer implements WorkerRole {
         return Files.exists(ofFinal) ? List.of(synthetic, UNetScore.read(ofFinal)) : List.of(synthetic);
     }
 
+    /** A trainer that has a folder for the run, but no results, was stopped early. One without a folder asks the brokers. */
+    @Override
+    public boolean hasCompleted(RunSettings run) {
+        Path state = worker.stateOf(run, NAME);
+        if (Files.exists(state) || !run.hasRounds()) {
+            return Files.exists(state.resolve(ROUNDS_FILE));
+        }
+        try (var rounds = new TrainerRoundLink(link, run)) {
+            return rounds.latestNetwork()
+                    .filter(network -> network.round() == run.finalRound())
+                    .isPresent();
+        }
+    }
+
     @Override
     public RunTask open(RunContext context) {
         RunTail<SyntheticSample> samples = context.own(RunTail.samples(context.link(), context.run()));
         var inbox = new TopicInbox(samples, context.own(new RunCatalog(context.link())), context);
         var telemetry = new SegmenterTelemetry(context.telemetry(), context.run());
+        if (Files.exists(context.state().resolve(ROUNDS_FILE))) {
+            telemetry.repeating();
+        }
         SegmenterTask task =
                 context.own(new SegmenterTask(context.run(), properties, context.state(), inbox, telemetry, report));
         task.recover();

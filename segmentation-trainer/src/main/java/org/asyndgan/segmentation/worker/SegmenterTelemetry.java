@@ -31,6 +31,7 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
 
     private static final EventType STARTED =
             EventType.info("started").published().health("read {testCases} test cases", "the synthetic data set");
+    private static final EventType REPEATING = EventType.warn("repeating");
     private static final EventType GATHERED = EventType.debug("gathered")
             .gauge("asyndgan.segmenter.samples", "samples")
             .gauge("asyndgan.segmenter.samples.expected", "expected")
@@ -85,6 +86,12 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
                 .with("testCases", testCases)
                 .with("validationSamples", real.validation().size())
                 .emit();
+    }
+
+    void repeating() {
+        String text =
+                "Run " + run.name() + " is over, so the trainer only repeats its results, without any erased site.";
+        telemetry.event(REPEATING).local("text", text).emit();
     }
 
     void gathered(int samples, int expected) {

@@ -40,6 +40,9 @@ public record RoundData(
         int patients,
         Set<String> borrowed) {
 
+    /** The data of a site that cannot read its files. */
+    static final RoundData NONE = new RoundData(SiteFolder.EMPTY, List.of(), List.of(), List.of(), 0, Set.of());
+
     /** Divides the images that were loaded from these cases for a run. */
     public static RoundData of(RunSettings run, SiteFolder cases, SiteDataset images) {
         List<TrainingSample> training = withoutBody(run, SegmentationData.windows(run, images));

@@ -62,11 +62,37 @@ public final class SiteModels {
         this.folder = folder;
     }
 
-    /** Marks the folder with a hash of the run file and the images. The folder of an earlier run with this name is moved aside. */
+    /** Claims the folder for a site that cannot read its images. It takes the label values from its own U-Net, if it has one. */
+    public static SiteModels withoutData(RunSettings run, String runHash, Path folder) {
+        var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder);
+        models.claim(runHash);
+        return models.ownLegend()
+                .map(legend -> new SiteModels(run, RoundData.NONE, legend, folder))
+                .orElse(models);
+    }
+
+    private Optional<LabelLegend> ownLegend() {
+        try {
+            return has(ModelFiles.OWN)
+                    ? NetworkFile.read(folder.resolve(ModelFiles.OWN)).find(LabelLegend.METADATA, LabelLegend.class)
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /**
+     * Marks the folder as this run's. The folder of an earlier run with this name is moved aside.
+     *
+     * @param identity the hash of the run file, followed by that of the images if they can be read
+     */
     public void claim(String identity) {
         try {
-            String earlier = has(IDENTITY) ? Files.readString(folder.resolve(IDENTITY)) : identity;
-            if (!earlier.equals(identity)) {
+            String earlier = has(IDENTITY) ? Files.readString(folder.resolve(IDENTITY)) : "";
+            if (earlier.startsWith(identity)) {
+                return;
+            }
+            if (!identity.startsWith(earlier)) {
                 Files.move(folder, folder.resolveSibling(folder.getFileName() + "." + UUID.randomUUID()));
             }
         } catch (IOException e) {
@@ -97,7 +123,7 @@ public final class SiteModels {
     }
 
     /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
-    Optional<SiteScore> keepFinal(RoundNetwork network) {
+    public Optional<SiteScore> keepFinal(RoundNetwork network) {
         save(ModelFiles.FINAL, network);
         List<String> summary = summary(network);
         write(SUMMARY, file -> Files.write(file, summary));
@@ -141,10 +167,10 @@ public final class SiteModels {
         List<Model> scored = MODELS.stream()
                 .filter(model -> has(model.file()) && testScore(model.file()).isPresent())
                 .toList();
-        lines.addAll(
-                scored.isEmpty()
-                        ? List.of("It has NO SCORE here, because the site has no test patient with foreground.")
-                        : scoreLines(scored));
+        String obstacle = data.equals(RoundData.NONE)
+                ? "approved files are missing or have changed. `asyndgan evaluate` scores it on the files as they are now."
+                : "the site has no test patient with foreground.";
+        lines.addAll(scored.isEmpty() ? List.of("It has NO SCORE here, because " + obstacle) : scoreLines(scored));
         Model recommended = MODELS.get(0);
         for (Model model : scored) {
             recommended = dice(model) > dice(recommended) + CLEAR_GAIN ? model : recommended;

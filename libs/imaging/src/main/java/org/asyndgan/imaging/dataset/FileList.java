@@ -24,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
@@ -157,7 +158,7 @@ public final class FileList {
                     && !content.declared().equals(DatasetJson.in(folder))) {
                 changes.add("the channels or labels in dataset.json are missing or have changed");
             }
-        } catch (DatasetException e) {
+        } catch (CodedException e) {
             changes.add(e.getMessage());
         }
         return changes;

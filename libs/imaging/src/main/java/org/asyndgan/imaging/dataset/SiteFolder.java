@@ -26,6 +26,10 @@ import org.asyndgan.imaging.volume.Listing;
 public record SiteFolder(
         String name, List<CaseFiles> cases, LabelMapping labelMapping, DatasetJson description, SkippedFiles skipped) {
 
+    /** A site without a name or any case. */
+    public static final SiteFolder EMPTY = new SiteFolder(
+            "", List.of(), LabelMapping.NONE, DatasetJson.NONE, new SkippedFiles.Count().total(List.of()));
+
     private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg", "bmp", "gif");
 
     public SiteFolder {

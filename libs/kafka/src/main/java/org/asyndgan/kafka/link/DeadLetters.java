@@ -18,10 +18,11 @@ import org.asyndgan.kafka.log.LogReader;
 /**
  * The latest dead letters of a run, from the centre and all sites.
  *
+ * @param run the name of the run
  * @param entries oldest first; a letter that was written again after a restart appears once
  * @param invalid number of records that are not valid dead letters or that impersonate another site
  */
-public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) {
+public record DeadLetters(String run, List<RunTail.Entry<DeadLetter>> entries, int invalid) {
 
     public DeadLetters {
         entries = List.copyOf(entries);
@@ -36,10 +37,12 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
     public static DeadLetters latest(LinkSettings link, Optional<String> run, int limit) {
         Map<DeadLetter, RunTail.Entry<DeadLetter>> letters = new LinkedHashMap<>();
         AtomicInteger invalid = new AtomicInteger();
+        String name;
         try (var catalog = new RunCatalog(link);
                 var registry = new SchemaRegistry(link.registry());
                 var reader = LogReader.scanning(link.broker(), "dead-letters")) {
             Topics topics = link.topics(catalog.require(run).settings());
+            name = topics.run().name();
             List<Topic<DeadLetter>> all = new ArrayList<>(List.of(topics.dead()));
             catalog.sitesOf(topics.run()).forEach(site -> all.add(topics.dead(site)));
             for (Topic<DeadLetter> topic : all) {
@@ -56,6 +59,6 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
         }
         var oldestFirst = letters.values().stream().sorted(Comparator.comparing(RunTail.Entry::at));
         return new DeadLetters(
-                oldestFirst.skip(Math.max(0, letters.size() - limit)).toList(), invalid.get());
+                name, oldestFirst.skip(Math.max(0, letters.size() - limit)).toList(), invalid.get());
     }
 }

@@ -107,7 +107,9 @@ class InvalidRecordsIT {
                         MERCY, Source.MANIFESTS, 0, "is in the topic of site mercy, but has a different key"));
         generator.startAt(Map.of());
         assertThat(arrivals(1, generator)).containsExactly(new Arrival.Answered(MERCY, gradient(MERCY, 0), 0));
-        assertThat(run.deadLetters(10)).isEqualTo(new DeadLetters(List.of(), 1));
+        DeadLetters letters = run.deadLetters(10);
+        assertThat(letters.entries()).isEmpty();
+        assertThat(letters.invalid()).isEqualTo(1);
     }
 
     @Test

@@ -15,7 +15,7 @@ public record WorkerProperties(
         @Flag(
                         label = "NAME",
                         value = "Name of the run. Required for the generator; other workers default to the"
-                                + " latest run.")
+                                + " latest run. The trainer waits for the next if its rounds are over.")
                 @Nullable
                 String run,
         @Flag(label = "DIR", value = "Folder for snapshots and other state, with one subfolder per run.")
