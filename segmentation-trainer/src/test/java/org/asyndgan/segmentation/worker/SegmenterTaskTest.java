@@ -27,6 +27,7 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.EventData.Score;
@@ -41,6 +42,7 @@ import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.port.TrainerRoundLog;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.runtime.telemetry.Meters;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
@@ -289,8 +291,10 @@ class SegmenterTaskTest implements SampleInbox {
     @Test
     void refusesAMissingFolderBeforeThereIsARun() {
         var properties = new SegmenterProperties(List.of("nowhere"), null, null, null, 1);
+        var worker = new WorkerProperties(null, "state", 0, false);
+        var link = LinkSettings.plain("127.0.0.1:1", "http://127.0.0.1:1");
 
-        assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
+        assertThatThrownBy(() -> new SegmentationTrainer(properties, worker, link, Optional.empty()))
                 .hasMessageContainingAll("--test", "nowhere", "ADG-503");
     }
 
