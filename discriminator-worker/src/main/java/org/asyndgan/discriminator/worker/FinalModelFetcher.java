@@ -65,9 +65,7 @@ final class FinalModelFetcher {
     }
 
     private void store(RunSettings run, RoundNetwork network) {
-        SiteModels models = SiteModels.withoutData(
-                run, SiteDecisions.sha256(run), ModelFiles.ofSite(state, run.name(), site.slug()));
-        models.keepFinal(network);
-        models.summary().forEach(line -> LOG.info("{}", line));
+        Path folder = ModelFiles.ofSite(state, run.name(), site.slug());
+        SiteModels.keepUnscored(run, SiteDecisions.sha256(run), folder, network).forEach(line -> LOG.info("{}", line));
     }
 }

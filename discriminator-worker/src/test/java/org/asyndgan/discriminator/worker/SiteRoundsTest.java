@@ -90,7 +90,7 @@ class SiteRoundsTest implements SiteRoundLog {
         models().claim("run images");
         work(0);
 
-        SiteModels.withoutData(RUN, "run", model("")).keepFinal(network(3));
+        SiteModels.keepUnscored(RUN, "run", model(""), network(3));
         models().claim("run images");
 
         NetworkFile stored = NetworkFile.read(model(ModelFiles.FINAL));

@@ -62,13 +62,17 @@ public final class SiteModels {
         this.folder = folder;
     }
 
-    /** Claims the folder for a site that cannot read its images. It takes the label values from its own U-Net, if it has one. */
-    public static SiteModels withoutData(RunSettings run, String runHash, Path folder) {
+    /**
+     * Keeps the final model at a site that cannot read its images, with the label values of its own U-Net if it has one.
+     *
+     * @return the lines of the {@link #SUMMARY}
+     */
+    public static List<String> keepUnscored(RunSettings run, String runHash, Path folder, RoundNetwork network) {
         var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder);
         models.claim(runHash);
-        return models.ownLegend()
-                .map(legend -> new SiteModels(run, RoundData.NONE, legend, folder))
-                .orElse(models);
+        LabelLegend legend = models.ownLegend().orElse(models.legend);
+        new SiteModels(run, RoundData.NONE, legend, folder).keepFinal(network);
+        return models.summary();
     }
 
     private Optional<LabelLegend> ownLegend() {
@@ -123,7 +127,7 @@ public final class SiteModels {
     }
 
     /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
-    public Optional<SiteScore> keepFinal(RoundNetwork network) {
+    Optional<SiteScore> keepFinal(RoundNetwork network) {
         save(ModelFiles.FINAL, network);
         List<String> summary = summary(network);
         write(SUMMARY, file -> Files.write(file, summary));
