@@ -63,7 +63,7 @@ public final class SiteModels {
     }
 
     /**
-     * Keeps the final model at a site that cannot read its images, with the label values of its own U-Net if it has one.
+     * Keeps the final model at a site that cannot read its images. The label values are those of its own U-Net, if any.
      *
      * @return the lines of the {@link #SUMMARY}
      */
