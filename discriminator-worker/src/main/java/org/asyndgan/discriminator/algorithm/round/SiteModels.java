@@ -62,11 +62,41 @@ public final class SiteModels {
         this.folder = folder;
     }
 
-    /** Marks the folder with a hash of the run file and the images. The folder of an earlier run with this name is moved aside. */
+    /**
+     * Keeps the final model at a site that cannot read its images. The label values are those of its own U-Net, if any.
+     *
+     * @return the lines of the {@link #SUMMARY}
+     */
+    public static List<String> keepUnscored(RunSettings run, String runHash, Path folder, RoundNetwork network) {
+        var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder);
+        models.claim(runHash);
+        LabelLegend legend = models.ownLegend().orElse(models.legend);
+        new SiteModels(run, RoundData.NONE, legend, folder).keepFinal(network);
+        return models.summary();
+    }
+
+    private Optional<LabelLegend> ownLegend() {
+        try {
+            return has(ModelFiles.OWN)
+                    ? NetworkFile.read(folder.resolve(ModelFiles.OWN)).find(LabelLegend.METADATA, LabelLegend.class)
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /**
+     * Marks the folder as this run's. The folder of an earlier run with this name is moved aside.
+     *
+     * @param identity the hash of the run file, followed by that of the images if they can be read
+     */
     public void claim(String identity) {
         try {
-            String earlier = has(IDENTITY) ? Files.readString(folder.resolve(IDENTITY)) : identity;
-            if (!earlier.equals(identity)) {
+            String earlier = has(IDENTITY) ? Files.readString(folder.resolve(IDENTITY)) : "";
+            if (earlier.startsWith(identity)) {
+                return;
+            }
+            if (!identity.startsWith(earlier)) {
                 Files.move(folder, folder.resolveSibling(folder.getFileName() + "." + UUID.randomUUID()));
             }
         } catch (IOException e) {
@@ -141,10 +171,10 @@ public final class SiteModels {
         List<Model> scored = MODELS.stream()
                 .filter(model -> has(model.file()) && testScore(model.file()).isPresent())
                 .toList();
-        lines.addAll(
-                scored.isEmpty()
-                        ? List.of("It has NO SCORE here, because the site has no test patient with foreground.")
-                        : scoreLines(scored));
+        String obstacle = data.equals(RoundData.NONE)
+                ? "approved files are missing or have changed. `asyndgan evaluate` scores it on the files as they are now."
+                : "the site has no test patient with foreground.";
+        lines.addAll(scored.isEmpty() ? List.of("It has NO SCORE here, because " + obstacle) : scoreLines(scored));
         Model recommended = MODELS.get(0);
         for (Model model : scored) {
             recommended = dice(model) > dice(recommended) + CLEAR_GAIN ? model : recommended;
