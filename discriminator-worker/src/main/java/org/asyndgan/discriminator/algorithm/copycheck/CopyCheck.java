@@ -251,11 +251,5 @@ public final class CopyCheck {
             this.isDraft = isDraft;
             this.rows = rows;
         }
-
-        /** Whether a whole image is a copy by the stricter rule for finished data sets. */
-        public boolean hasWholeCopy() {
-            return rows.stream().flatMap(List::stream).anyMatch(finding -> finding.datasetCopy()
-                    .isPresent());
-        }
     }
 }

@@ -20,15 +20,12 @@ import org.asyndgan.protocol.SyntheticBatch;
  * Measures both error rates of one site's {@link CopyCheck} in one stage of a run.
  *
  * <p>Other sites' real images stand in for a perfect generator, so every alarm about them is false. The copies are the
- * site's own images under a random mask: mirrored, shifted by up to 3/64 of their side, reduced to 80 % contrast,
- * brightened, and with Gaussian noise of 2.5 % of the intensity range. Each image is compared once, and the simulated
+ * site's own images under a random mask, mirrored and {@link PlantedCopies#disguised}. Each image is compared once, and the simulated
  * runs resample these comparisons. Drafts count as answers at the last noise level, where the threshold is lowest.
  */
 final class CopyCheckTrial {
 
     static final int RUNS = 100;
-    static final int COPIES = 100;
-    private static final int STRANGER_PATCHES = 1000;
 
     private final RunSettings run;
     private final SharedMasks site;
@@ -39,7 +36,7 @@ final class CopyCheckTrial {
     private final List<ComparedBatch> strangers = new ArrayList<>();
     private final List<ComparedBatch> copies = new ArrayList<>();
 
-    CopyCheckTrial(RunSettings run, SharedMasks site, CopyCheck check, List<SharedMasks> others, boolean isDraft) {
+    CopyCheckTrial(RunSettings run, SharedMasks site, CopyCheck check, List<SharedMasks> others, int strangersPerSite, boolean isDraft) {
         this.run = run;
         this.site = site;
         this.ids = site.ids();
@@ -48,16 +45,17 @@ final class CopyCheckTrial {
         this.random = new SplittableRandom(run.seed());
         for (SharedMasks other : others) {
             List<String> theirs = other.ids();
-            int count = isWhole() ? theirs.size() : STRANGER_PATCHES / others.size();
+            int count = isWhole() ? Math.min(theirs.size(), strangersPerSite) : strangersPerSite;
             for (int i = 0; i < count; i++) {
                 MaskUse use = use(randomMask());
                 strangers.add(compare(use, image(other, theirs.get(i % theirs.size()), use)));
             }
         }
-        for (int i = 0; i < COPIES; i++) {
-            MaskUse source = use(ids.get(i % ids.size()));
+        List<String> sources = PlantedCopies.sources(site);
+        for (int i = 0; i < PlantedCopies.COUNT; i++) {
+            MaskUse source = use(sources.get(i % sources.size()));
             var claimed = new MaskUse(randomMask(), 0, source.top(), source.left());
-            copies.add(compare(claimed, disguised(image(site, source.mask(), source))));
+            copies.add(compare(claimed, PlantedCopies.disguised(image(site, source.mask(), source), random)));
         }
     }
 
@@ -72,21 +70,20 @@ final class CopyCheckTrial {
         return fresh.summary();
     }
 
-    /** How many of the {@link #COPIES} raise an alarm on their own. */
+    /** How many strangers raise an alarm on their own. */
+    long falseAlarms() {
+        return singleAlarms(strangers);
+    }
+
+    /** How many of the {@link PlantedCopies#COUNT} copies do. */
     long singleCopiesFound() {
-        return copies.stream()
-                .filter(copy -> check.restarted().judge(copy).isPresent())
+        return singleAlarms(copies);
+    }
+
+    private long singleAlarms(List<ComparedBatch> images) {
+        return images.stream()
+                .filter(image -> check.restarted().judge(image).isPresent())
                 .count();
-    }
-
-    /** How many strangers the check of a finished data set would take for copies. For whole images only. */
-    long strangersReported() {
-        return strangers.stream().filter(ComparedBatch::hasWholeCopy).count();
-    }
-
-    /** How many of the {@link #COPIES} it would find. */
-    long copiesReported() {
-        return copies.stream().filter(ComparedBatch::hasWholeCopy).count();
     }
 
     /** How many of {@link #RUNS} pause if this share of the images are copies, and the site gets all batches of the stage. */
@@ -108,7 +105,7 @@ final class CopyCheckTrial {
         return false;
     }
 
-    boolean isWhole() {
+    private boolean isWhole() {
         return isDraft || !run.hasPatches();
     }
 
@@ -136,20 +133,5 @@ final class CopyCheckTrial {
                 List.of(use),
                 FloatTensor.stack(List.of(image)),
                 isDraft ? List.of(new NoiseLevel(NoiseLevel.ROUNDS - 1)) : List.of()));
-    }
-
-    private FloatTensor disguised(FloatTensor image) {
-        int side = image.dim(1);
-        int maxShift = 3 * side / 64;
-        int down = random.nextInt(-maxShift, maxShift + 1);
-        int right = random.nextInt(-maxShift, maxShift + 1);
-        float[] values = new float[image.size()];
-        for (int i = 0; i < values.length; i++) {
-            int y = Math.max(0, Math.min(side - 1, i / side % side - down));
-            int x = Math.max(0, Math.min(side - 1, i % side - right));
-            double value = 0.8 * image.at((i / (side * side) * side + y) * side + x) + 0.1;
-            values[i] = (float) Math.max(-1, Math.min(1, value + 0.05 * random.nextGaussian()));
-        }
-        return FloatTensor.adopt(values, image.shape());
     }
 }

@@ -24,9 +24,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan guards}: prints a {@link CopyCheckTrial} for each site and stage, or the {@link DenoiserTrial}s of one site. */
+/** {@code asyndgan guards}: prints a {@link CopyCheckTrial} for each site and stage and a {@link DatasetSearchTrial}, or the {@link DenoiserTrial}s of one site. */
 @Command(
         name = "guards",
         description = {
@@ -39,7 +40,7 @@ public final class GuardsCommand implements Callable<Integer> {
 
     private static final String HEADER =
             """
-| site | stage | strangers' images | closest stranger (threshold) | honest runs paused, of 100 | single copies found, of 100 | runs with 50 % copies paused, of 100 | stricter rule: strangers, copies found |
+| site | stage | strangers' images | taken for copies | single copies found, of 100 | closest stranger (threshold) | honest runs paused, of 100 | runs with 50 % copies paused, of 100 |
 | --- | --- | --- | --- | --- | --- | --- | --- |""";
 
     @Spec
@@ -59,11 +60,20 @@ public final class GuardsCommand implements Callable<Integer> {
             description = "Instead trains each site's denoiser for at most these steps, and prints its checks.")
     private List<Integer> denoiserSteps = List.of();
 
+    @Option(
+            names = "--strangers",
+            paramLabel = "N",
+            description = "Maximum number of images of each other site in each stage. Default: ${DEFAULT-VALUE}.")
+    private int strangers = 500;
+
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
     @Override
     public Integer call() throws IOException {
+        if (strangers < 1) {
+            throw new ParameterException(spec.commandLine(), "--strangers must be at least 1, not " + strangers + ".");
+        }
         LogFile.anywhere();
         DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
 
@@ -105,13 +115,22 @@ public final class GuardsCommand implements Callable<Integer> {
                 .map(images -> SharedMasks.of(run, images, SimulatedSecret.of(run.seed(), new SiteId(images.site()))))
                 .toList();
         spec.commandLine().getOut().println(HEADER);
-        for (SharedMasks site : sites) {
+        for (SharedMasks site : sites.stream().filter(one -> !PlantedCopies.sources(one).isEmpty()).toList()) {
             CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site).orElseThrow();
             List<SharedMasks> others =
                     sites.stream().filter(other -> !other.equals(site)).toList();
-            print(site.site(), "draft", new CopyCheckTrial(run, site, check, others, /* isDraft= */ true));
-            print(site.site(), "refiner", new CopyCheckTrial(run, site, check, others, /* isDraft= */ false));
+            print(site.site(), "draft", new CopyCheckTrial(run, site, check, others, strangers, /* isDraft= */ true));
+            print(site.site(), "refiner", new CopyCheckTrial(run, site, check, others, strangers, /* isDraft= */ false));
+            print(site.site(), DatasetSearchTrial.of(run, site, others, strangers));
         }
+        for (SharedMasks site : sites) {
+            int empty = site.count() - PlantedCopies.sources(site).size();
+            spec.commandLine().getOut().printf(Locale.ROOT, "%s: %d of %d images are nearly empty, and were not copied.%n", site.site(), empty, site.count());
+        }
+    }
+
+    private void print(SiteId site, DatasetSearchTrial trial) {
+        spec.commandLine().getOut().printf(Locale.ROOT, "| %s | data set | %d | %d | %d | | | |%n", site, trial.strangers(), trial.falseAlarms(), trial.copiesFound());
     }
 
     private void print(SiteId site, String stage, CopyCheckTrial trial) {
@@ -120,15 +139,15 @@ public final class GuardsCommand implements Callable<Integer> {
                 .getOut()
                 .printf(
                         Locale.ROOT,
-                        "| %s | %s | %d | %.2f (%.2f) | %d | %d | %d | %s |%n",
+                        "| %s | %s | %d | %d | %d | %.2f (%.2f) | %d | %d |%n",
                         site,
                         stage,
                         trial.strangers(),
+                        trial.falseAlarms(),
+                        trial.singleCopiesFound(),
                         closest.closest(),
                         closest.threshold(),
                         trial.pausedRuns(0),
-                        trial.singleCopiesFound(),
-                        trial.pausedRuns(0.5),
-                        trial.isWhole() ? trial.strangersReported() + ", " + trial.copiesReported() : "");
+                        trial.pausedRuns(0.5));
     }
 }

@@ -92,8 +92,11 @@ class ExperimentCommandTest {
                 .execute("guards", "--data=" + folder.resolve("noisy"));
 
         assertThat(out.toString().replace("|", ""))
-                .containsPattern("a  draft .*\\)  0  [1-9]\\d+  100")
-                .containsPattern("b  refiner .*\\)  100 ");
+                .containsPattern("a  draft  \\d+  0  [1-9]\\d+ .*\\)  0  100")
+                .containsPattern("a  data set  \\d+  0  [1-9]\\d+ ")
+                .containsPattern("b  refiner .*\\)  100 ")
+                .containsPattern("b  data set  \\d+  [1-9]")
+                .contains("a: 0 of ");
     }
 
     @Test
