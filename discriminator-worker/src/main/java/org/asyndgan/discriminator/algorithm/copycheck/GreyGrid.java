@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.algorithm.copycheck;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.Warp;
 
 /** A 64 × 64 greyscale image, the form in which {@link CopyCheck} compares images of any size. Immutable. */
 final class GreyGrid {
@@ -11,12 +12,16 @@ final class GreyGrid {
     /** The largest shift that {@link #shifted} accepts, in pixels. */
     static final int MAX_SHIFT = 2;
 
+    /** Width of the margin that comparisons ignore, because a shifted copy does not contain those pixels. */
+    static final int BORDER = 3;
+
     private static final int PADDED = SIDE + 2 * MAX_SHIFT;
 
     /** The pixels, padded on each side with {@link #MAX_SHIFT} copies of the edge pixel. */
     private final float[] padded = new float[PADDED * PADDED];
 
-    private GreyGrid(float[] pixels) {
+    /** Copies the row-major pixels. */
+    GreyGrid(float[] pixels) {
         for (int y = 0; y < PADDED; y++) {
             int source = inside(y - MAX_SHIFT) * SIDE;
             System.arraycopy(pixels, source, padded, y * PADDED + MAX_SHIFT, SIDE);
@@ -103,6 +108,39 @@ final class GreyGrid {
         return pixels;
     }
 
+    /** Like {@link #shifted}, but by less than one pixel, with cubic convolution (Keys 1981). */
+    float[] interpolated(float top, float left) {
+        float[] down = new float[4];
+        float[] across = new float[4];
+        return filtered(Warp.cubicWeights(top, down), down, Warp.cubicWeights(left, across), across);
+    }
+
+    /** Applies a separable filter, whose first taps lie at this offset from each pixel. All must lie within the padding. */
+    float[] filtered(int top, float[] down, int left, float[] across) {
+        float[] pixels = new float[SIDE * SIDE];
+        float[] source = new float[PADDED];
+        for (int y = 0; y < SIDE; y++) {
+            float[] columns = new float[PADDED];
+            for (int tap = 0; tap < down.length; tap++) {
+                System.arraycopy(padded, (y + top + tap + MAX_SHIFT) * PADDED, source, 0, PADDED);
+                add(down[tap], source, columns);
+            }
+            float[] row = new float[SIDE];
+            for (int tap = 0; tap < across.length; tap++) {
+                System.arraycopy(columns, left + tap + MAX_SHIFT, source, 0, SIDE);
+                add(across[tap], source, row);
+            }
+            System.arraycopy(row, 0, pixels, y * SIDE, SIDE);
+        }
+        return pixels;
+    }
+
+    private static void add(float factor, float[] row, float[] sums) {
+        for (int x = 0; x < sums.length; x++) {
+            sums[x] += factor * row[x];
+        }
+    }
+
     /**
      * Multiplies a half-size pattern with this grid, {@link #shifted} by -1, 0 and 1 along each axis and {@link #halved}.
      *
@@ -153,6 +191,19 @@ final class GreyGrid {
             }
         }
         return means;
+    }
+
+    /** Suppresses the noise and the shading in the row-major pixels of a grid. */
+    static float[] bandPass(float[] pixels) {
+        return highPass(blurred(pixels, SIDE, 1), SIDE);
+    }
+
+    static double dot(float[] a, float[] b) {
+        float sum = 0;
+        for (int i = 0; i < a.length; i++) {
+            sum += a[i] * b[i];
+        }
+        return sum;
     }
 
     /** Subtracts from each pixel of a square, row-major image the mean of its 5 × 5 neighbourhood. */

@@ -1,6 +1,8 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
+import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.BORDER;
 import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.SIDE;
+import static org.asyndgan.discriminator.algorithm.copycheck.GreyGrid.dot;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +24,11 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  *
  * <p>The real image's strongest edges are left out. Unrelated patients share them, such as a skull or the border of an
  * X-ray, and they would otherwise decide the correlation alone.
+ *
+ * <p>White noise that makes up a fraction f of the other image's detail lowers the correlation by the factor √(1 − f), so
+ * the correlation is divided by that (Spearman's correction for attenuation). An image's grain g is the fraction of its
+ * detail that the {@link NoiseEstimator} takes for noise. With the real image's own grain g₀, a noisy copy has
+ * g = (1 − f) g₀ + f. An image that is no grainier than the real one is not corrected.
  */
 final class ImageDetail {
 
@@ -37,18 +44,20 @@ final class ImageDetail {
     /** Detail whose root mean square is below this value (a tenth of a grey level) is rounding noise. Faint images have a lower limit. */
     private static final double MIN_DETAIL = 0.1 / 127.5;
 
-    /** Width of the margin that is ignored, because a shifted copy does not contain those pixels. */
-    private static final int BORDER = 3;
-
     /** A place with this many times the mean energy of the image's detail is a strong edge. */
     private static final double EDGE_ENERGY = 2.5;
+
+    /** The largest f. Chosen on CT with strong noise, where strangers then came no closer than without noise. */
+    private static final double MAX_NOISE = 0.85;
+
+    /** The lower limit of 1 − g₀, because added noise cannot be told from a real image that is itself like noise. */
+    private static final double MIN_SMOOTHNESS = 0.5;
 
     private final short[] regions;
     private final int regionCount;
     private final double minEnergy;
 
-    /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
-    private final float[] edges;
+    private final ImageAligner aligner;
 
     /** The filter's responses to the region means: orthogonal, and of unit length unless they are zero. */
     private final List<float[]> maskResponses = new ArrayList<>();
@@ -57,6 +66,13 @@ final class ImageDetail {
 
     /** The weighted detail, normalised to unit length; zero if the mask explains the whole image. */
     private final float[] detail;
+
+    private final NoiseEstimator noise;
+
+    /** The sum of the squared weights, without the strong edges. */
+    private final double squaredWeights;
+
+    private final double ownGrain;
 
     /**
      * Takes the mean of a range of a square sample's channels.
@@ -80,7 +96,7 @@ final class ImageDetail {
         DoubleSummaryStatistics range =
                 IntStream.range(0, pixels.length).mapToDouble(p -> pixels[p]).summaryStatistics();
         minEnergy = Math.pow(MIN_DETAIL * Math.min(1, range.getMax() - range.getMin()), 2);
-        edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
+        aligner = new ImageAligner(pixels);
         List<float[]> fromMask = new ArrayList<>();
         if (size != SIDE) {
             float[] means =
@@ -104,7 +120,15 @@ final class ImageDetail {
                 }
             }
         }
-        detail = normalised(product(weights, unweighted));
+        float[] weighted = product(weights, unweighted);
+        detail = normalised(weighted);
+        var grid = new GreyGrid(pixels);
+        noise = new NoiseEstimator(grid, p -> regions[p] != STRONG_EDGE && depth(regions[p]) >= NoiseEstimator.RADIUS);
+        squaredWeights = IntStream.range(0, weights.length)
+                .filter(p -> regions[p] != STRONG_EDGE)
+                .mapToDouble(p -> weights[p] * weights[p])
+                .sum();
+        ownGrain = grain(grid, weighted);
     }
 
     private void fitResponses(List<float[]> fromMask) {
@@ -135,34 +159,25 @@ final class ImageDetail {
         }
     }
 
-    /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and shifts of up to two pixels. */
+    /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and shifts of up to three pixels. */
     double correlation(List<GreyGrid> poses) {
-        GreyGrid aligned = aligned(List.of(aligned(poses)));
+        GreyGrid near = aligner.toNearestPixel(poses);
         // A strong edge that leaves the patch can mislead the alignment, so the image is also tried as it is.
-        return Math.max(
-                correlation(aligned.shifted(0, 0)), correlation(poses.get(0).shifted(0, 0)));
+        GreyGrid unmoved = poses.get(0);
+        return Math.max(correlation(near, aligner.toFraction(near)), correlation(unmoved, unmoved.shifted(0, 0)));
     }
 
-    /** Returns the pose whose edges match best, after a shift of up to one pixel. */
-    private GreyGrid aligned(List<GreyGrid> poses) {
-        GreyGrid bestPose = poses.get(0);
-        int bestShift = 0;
-        double best = -1;
-        for (GreyGrid pose : poses) {
-            float[] products = pose.halvedProducts(edges);
-            for (int shift = 0; shift < products.length; shift++) {
-                if (Math.abs(products[shift]) > best) {
-                    best = Math.abs(products[shift]);
-                    bestPose = pose;
-                    bestShift = shift;
-                }
-            }
-        }
-        return bestPose.moved(bestShift / 3 - 1, bestShift % 3 - 1);
+    /** The grain is measured in the image before its alignment to a fraction of a pixel, which smooths it. */
+    private double correlation(GreyGrid image, float[] aligned) {
+        float[] other = product(weights, beyondMask(aligned));
+        double excess = (grain(image, other) - ownGrain) / Math.max(MIN_SMOOTHNESS, 1 - ownGrain);
+        double noiseShare = Math.max(0, Math.min(MAX_NOISE, excess));
+        return Math.min(1, Math.abs(dot(detail, normalised(other))) / Math.sqrt(1 - noiseShare));
     }
 
-    private double correlation(float[] aligned) {
-        return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
+    private double grain(GreyGrid image, float[] weightedDetail) {
+        double energy = dot(weightedDetail, weightedDetail);
+        return energy == 0 ? 0 : noise.bandVariance(image) * squaredWeights / energy;
     }
 
     private float[] beyondMask(float[] pixels) {
@@ -175,7 +190,7 @@ final class ImageDetail {
 
     /** The band-pass filtered image, minus its mean in each region; 0 at strong edges. */
     private float[] filtered(float[] pixels) {
-        float[] band = GreyGrid.highPass(GreyGrid.blurred(pixels, SIDE, 1), SIDE);
+        float[] band = GreyGrid.bandPass(pixels);
         for (int p = 0; p < band.length; p++) {
             band[p] = regions[p] == STRONG_EDGE ? 0 : band[p];
         }
@@ -225,14 +240,6 @@ final class ImageDetail {
         return product;
     }
 
-    private static double dot(float[] a, float[] b) {
-        float sum = 0;
-        for (int i = 0; i < a.length; i++) {
-            sum += a[i] * b[i];
-        }
-        return sum;
-    }
-
     /** The region of each pixel of a square. Borders with a higher class and with a lower class are separate regions. */
     private static short[] regions(int[] classes, int side) {
         int[] depth = new int[classes.length];
@@ -278,6 +285,10 @@ final class ImageDetail {
             regions[p] = (short) (1 + (2 * classes[p] + facesHigher[p]) * REGIONS_PER_BORDER + position);
         }
         return regions;
+    }
+
+    private static int depth(short region) {
+        return Math.max(0, (region - 1) % REGIONS_PER_BORDER - 8);
     }
 
     private static int inside(int index, int side) {

@@ -56,10 +56,10 @@ final class ImageIndex {
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
-    /** Whole views whose detail, about 60 kB, is kept. That of the others, and of patches, is computed whenever it is needed. */
+    /** Whole views whose detail, about 90 kB, is kept. That of the others, and of patches, is computed whenever it is needed. */
     static final int KEPT_DETAILS = 512;
 
-    /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
+    /** Shifts applied to the sketches along each axis. {@link ImageAligner} then finds the rest of the shift. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
     private final RunSettings run;

@@ -33,6 +33,7 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.image.Warp;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.NoiseLevel;
@@ -60,6 +61,8 @@ class CopyCheckTest {
                 Named.of("noisy", image -> noisy(image, 0.07)),
                 Named.of("shifted by 1", image -> shifted(image, 1, 0)),
                 Named.of("shifted by 3", image -> shifted(image, -3, 3)),
+                Named.of("shifted by fractions", image -> new Warp(64, 64, 0, 1, 1.5, -2.5).of(image)),
+                Named.of("faint in noise", image -> noisy(image.times(0.3), 0.06)),
                 Named.of("mirrored", Dihedral.LEFT_RIGHT::of),
                 Named.of("dimmed", image -> map(image, i -> 0.3 * image.at(i) - 0.5)),
                 Named.of("inverted", image -> image.times(-1)),
@@ -79,6 +82,32 @@ class CopyCheckTest {
             assertThat(alarm.map(CopyAlarm::image)).hasValue(image);
             assertThat(alarm.map(CopyAlarm::kind)).hasValue(Kind.COPY);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5, 0.5", "-0.4, 1.3", "2.6, -1.5"})
+    void aShiftByFractionsOfAPixelHardlyLowersTheCorrelation(double down, double right) {
+        check.check(SITE.batch(0, 0, new Warp(64, 64, 0, 1, down, right).of(SITE.real(3))));
+
+        assertThat(check.summary().closest()).isGreaterThan(0.9);
+    }
+
+    static Stream<Named<UnaryOperator<FloatTensor>>> grains() {
+        return Stream.of(
+                Named.of("noise", image -> noisy(image, 0.2)),
+                Named.of("checkerboard", image -> map(image, i -> image.at(i) + 0.3 * ((i / 64 + i) % 2))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("grains")
+    void grainDoesNotTurnAResemblanceIntoACopy(UnaryOperator<FloatTensor> grain) {
+        for (int image = 0; image < PATIENTS; image++) {
+            // A third of the texture is the patient's, so the correlation is 1 / √(1 + 2²) = 0.45.
+            FloatTensor alike = mixed(SITE.real(image), head(RUN, image, 100 + image).image(), 2 / 3.0);
+            check.check(SITE.batch(image, image, grain.apply(alike)));
+        }
+
+        assertThat(check.summary().closest()).isLessThan(0.7);
     }
 
     @ParameterizedTest
