@@ -103,7 +103,8 @@ class CopyCheckTest {
     void grainDoesNotTurnAResemblanceIntoACopy(UnaryOperator<FloatTensor> grain) {
         for (int image = 0; image < PATIENTS; image++) {
             // A third of the texture is the patient's, so the correlation is 1 / √(1 + 2²) = 0.45.
-            FloatTensor alike = mixed(SITE.real(image), head(RUN, image, 100 + image).image(), 2 / 3.0);
+            FloatTensor alike =
+                    mixed(SITE.real(image), head(RUN, image, 100 + image).image(), 2 / 3.0);
             check.check(SITE.batch(image, image, grain.apply(alike)));
         }
 

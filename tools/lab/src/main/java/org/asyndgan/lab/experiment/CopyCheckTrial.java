@@ -36,7 +36,13 @@ final class CopyCheckTrial {
     private final List<ComparedBatch> strangers = new ArrayList<>();
     private final List<ComparedBatch> copies = new ArrayList<>();
 
-    CopyCheckTrial(RunSettings run, SharedMasks site, CopyCheck check, List<SharedMasks> others, int strangersPerSite, boolean isDraft) {
+    CopyCheckTrial(
+            RunSettings run,
+            SharedMasks site,
+            CopyCheck check,
+            List<SharedMasks> others,
+            int strangersPerSite,
+            boolean isDraft) {
         this.run = run;
         this.site = site;
         this.ids = site.ids();

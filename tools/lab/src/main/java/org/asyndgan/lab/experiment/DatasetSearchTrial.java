@@ -29,7 +29,8 @@ record DatasetSearchTrial(int strangers, long falseAlarms, long copiesFound) {
         List<String> sources = PlantedCopies.sources(site);
         var random = new SplittableRandom(run.seed());
         long found = IntStream.range(0, PlantedCopies.COUNT)
-                .mapToObj(i -> site.clearedSample(sources.get(i % sources.size())).image())
+                .mapToObj(
+                        i -> site.clearedSample(sources.get(i % sources.size())).image())
                 .map(image -> PlantedCopies.disguised(Dihedral.LEFT_RIGHT.of(image), random))
                 .filter(copy -> isCopy(finder, copy))
                 .count();

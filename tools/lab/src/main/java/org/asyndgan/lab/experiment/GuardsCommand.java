@@ -115,22 +115,42 @@ public final class GuardsCommand implements Callable<Integer> {
                 .map(images -> SharedMasks.of(run, images, SimulatedSecret.of(run.seed(), new SiteId(images.site()))))
                 .toList();
         spec.commandLine().getOut().println(HEADER);
-        for (SharedMasks site : sites.stream().filter(one -> !PlantedCopies.sources(one).isEmpty()).toList()) {
+        for (SharedMasks site : sites.stream()
+                .filter(one -> !PlantedCopies.sources(one).isEmpty())
+                .toList()) {
             CopyCheck check = CopyCheck.of(CopyCheck.Mode.PAUSE, run, site).orElseThrow();
             List<SharedMasks> others =
                     sites.stream().filter(other -> !other.equals(site)).toList();
             print(site.site(), "draft", new CopyCheckTrial(run, site, check, others, strangers, /* isDraft= */ true));
-            print(site.site(), "refiner", new CopyCheckTrial(run, site, check, others, strangers, /* isDraft= */ false));
+            print(
+                    site.site(),
+                    "refiner",
+                    new CopyCheckTrial(run, site, check, others, strangers, /* isDraft= */ false));
             print(site.site(), DatasetSearchTrial.of(run, site, others, strangers));
         }
         for (SharedMasks site : sites) {
             int empty = site.count() - PlantedCopies.sources(site).size();
-            spec.commandLine().getOut().printf(Locale.ROOT, "%s: %d of %d images are nearly empty, and were not copied.%n", site.site(), empty, site.count());
+            spec.commandLine()
+                    .getOut()
+                    .printf(
+                            Locale.ROOT,
+                            "%s: %d of %d images are nearly empty, and were not copied.%n",
+                            site.site(),
+                            empty,
+                            site.count());
         }
     }
 
     private void print(SiteId site, DatasetSearchTrial trial) {
-        spec.commandLine().getOut().printf(Locale.ROOT, "| %s | data set | %d | %d | %d | | | |%n", site, trial.strangers(), trial.falseAlarms(), trial.copiesFound());
+        spec.commandLine()
+                .getOut()
+                .printf(
+                        Locale.ROOT,
+                        "| %s | data set | %d | %d | %d | | | |%n",
+                        site,
+                        trial.strangers(),
+                        trial.falseAlarms(),
+                        trial.copiesFound());
     }
 
     private void print(SiteId site, String stage, CopyCheckTrial trial) {
