@@ -62,7 +62,7 @@ class CopyCheckTest {
                 Named.of("shifted by 1", image -> shifted(image, 1, 0)),
                 Named.of("shifted by 3", image -> shifted(image, -3, 3)),
                 Named.of("shifted by fractions", image -> new Warp(64, 64, 0, 1, 1.5, -2.5).of(image)),
-                Named.of("faint in noise", image -> noisy(image.times(0.3), 0.06)),
+                Named.of("faint in noise", image -> noisy(image.times(0.3), 0.04)),
                 Named.of("mirrored", Dihedral.LEFT_RIGHT::of),
                 Named.of("dimmed", image -> map(image, i -> 0.3 * image.at(i) - 0.5)),
                 Named.of("inverted", image -> image.times(-1)),

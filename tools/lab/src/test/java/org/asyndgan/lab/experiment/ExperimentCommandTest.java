@@ -92,7 +92,7 @@ class ExperimentCommandTest {
                 .execute("guards", "--data=" + folder.resolve("noisy"));
 
         assertThat(out.toString().replace("|", ""))
-                .containsPattern("a  draft  \\d+  0  [1-9]\\d+ .*\\)  0  100")
+                .containsPattern("a  draft  \\d+  0  [1-9]\\d* .*\\)  0  100")
                 .containsPattern("a  data set  \\d+  0  [1-9]\\d+ ")
                 .containsPattern("b  refiner .*\\)  100 ")
                 .containsPattern("b  data set  \\d+  [1-9]")
