@@ -28,6 +28,9 @@ final class GuardedTrainer implements AutoCloseable {
     private static final int FIRST_CHECK = 100;
     private static final int CHECKPOINTS_PER_CHECK = 4;
 
+    /** A pre-trained network can memorise a few patients before the first regular checkpoint. */
+    private static final int EARLIEST_CHECKPOINT = 12;
+
     /** The largest fraction of one half's images that may resemble an image of the other. */
     private static final double MAX_RESEMBLING = 0.2;
 
@@ -101,7 +104,8 @@ final class GuardedTrainer implements AutoCloseable {
         }
         isStopped = ++steps == maxSteps;
         long interval = FIRST_CHECK * Math.max(1, Long.highestOneBit((steps - 1) / FIRST_CHECK));
-        if (isStopped || (plan.guard().restrainsTraining() && steps % (interval / CHECKPOINTS_PER_CHECK) == 0)) {
+        boolean isCheckpoint = steps == EARLIEST_CHECKPOINT || steps % (interval / CHECKPOINTS_PER_CHECK) == 0;
+        if (isStopped || (plan.guard().restrainsTraining() && isCheckpoint)) {
             checkpoints.put(
                     steps,
                     FloatTensor.concatRows(optimizers.stream()

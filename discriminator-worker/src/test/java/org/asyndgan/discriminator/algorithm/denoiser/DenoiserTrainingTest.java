@@ -160,7 +160,7 @@ class DenoiserTrainingTest {
 
     @Test
     void keepsTheWeightsFromJustBeforeAFailure() {
-        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 75), patients(20)))) {
+        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 75), patients(60)))) {
             while (!trainer.isStopped()) {
                 trainer.train();
             }
@@ -181,7 +181,7 @@ class DenoiserTrainingTest {
 
     @Test
     void resumesAfterAKillWithTheSameResult() {
-        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(30));
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(80));
         TrainedDenoiser undisturbed = DenoiserTraining.completed(plan).passed().orElseThrow();
 
         try (DenoiserTraining killed = open(plan)) {
