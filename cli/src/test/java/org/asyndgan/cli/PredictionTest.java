@@ -553,7 +553,7 @@ class PredictionTest {
         while (!training.isFinished()) {
             training.step();
         }
-        training.file(Map.of()).writeTo(weights);
+        training.file(TrainingSet.Kind.ASYNDGAN, Map.of()).writeTo(weights);
     }
 
     private static RunSettings settings(List<String> channels, int background, int value) {

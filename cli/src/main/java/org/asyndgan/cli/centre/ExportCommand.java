@@ -3,11 +3,9 @@ package org.asyndgan.cli.centre;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -74,8 +72,9 @@ public final class ExportCommand implements Runnable {
         try {
             if (Files.exists(uNet)) {
                 requireNoAverage("segmentation trainer");
-                AtomicFile.write(out, file -> Files.copy(uNet, file, StandardCopyOption.REPLACE_EXISTING));
-                spec.commandLine().getOut().println("Wrote the segmentation network to " + out + ".");
+                NetworkFile network = read(uNet);
+                network.writeTo(out);
+                spec.commandLine().getOut().println("Wrote " + ModelFiles.describe(network) + " to " + out + ".");
                 return;
             }
             SnapshotFile snapshot = latestSnapshot();
@@ -88,6 +87,18 @@ public final class ExportCommand implements Runnable {
             throw new CodedException(
                     ErrorCode.EXPORT_NOT_WRITTEN,
                     out + " could not be written (" + FileErrors.reason(e) + "). Choose another --out.",
+                    e);
+        }
+    }
+
+    private static NetworkFile read(Path uNet) {
+        try {
+            return NetworkFile.read(uNet);
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.WEIGHTS_INVALID,
+                    "The weights " + uNet + " cannot be used (" + FileErrors.reason(e)
+                            + "). Start the trainer again, which writes them anew.",
                     e);
         }
     }

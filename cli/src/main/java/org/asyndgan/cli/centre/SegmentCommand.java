@@ -11,11 +11,14 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.TrainerReport;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.prediction.MaskLegend;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.TrainingSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -92,10 +95,15 @@ public final class SegmentCommand implements Callable<Integer> {
     private int predict() {
         Path network = RunFolder.findModel(weights);
         try (Screen screen = Screen.open()) {
-            screen.stage("Segmenting " + predict + " with " + network + " on " + Engine.describe());
-            var outcome = new Prediction(predict, network, out, overwrite, scale)
-                    .run((done, all) -> screen.progress(
-                            "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
+            var prediction = new Prediction(predict, network, out, overwrite, scale);
+            NetworkFile file = prediction.readWeights();
+            screen.stage(network + " holds " + ModelFiles.describe(file));
+            if (ModelFiles.kindOf(file).equals(Optional.of(TrainingSet.Kind.ASYNDGAN))) {
+                screen.note(ModelFiles.NOT_FINE_TUNED);
+            }
+            screen.stage("Segmenting " + predict + " on " + Engine.describe());
+            var outcome = prediction.run((done, all) -> screen.progress(
+                    "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
             if (outcome.masks() > 0) {
                 screen.stage("The masks are in " + out + ", with the values "
                         + outcome.legend().text() + " (" + MaskLegend.FILE_NAME + ")");

@@ -87,7 +87,7 @@ public final class EvaluateCommand implements Runnable {
             names = "--weights",
             paramLabel = "PATH",
             description =
-                    "The run's final model, or its folder. It is scored too, and the U-Net “both” starts from it.")
+                    "The run's final model, or its folder. It is scored, and adapted to your images in place of the U-Net “both”.")
     private Optional<Path> weights = Optional.empty();
 
     @Option(
@@ -119,7 +119,9 @@ public final class EvaluateCommand implements Runnable {
             List<TrainingSample> samples = dataset.samples();
             dataset.requireIntactCases();
             ExperimentSettings settings = settings(dataset, screen);
-            Optional<FloatTensor> model = weights.map(given -> read(RunFolder.findModel(given), dataset.run()));
+            Optional<FloatTensor> model =
+                    weights.flatMap(given -> finalModel(RunFolder.findModel(given), dataset.run(), screen));
+            Kind pretrained = model.isPresent() ? Kind.ADAPTED : Kind.BOTH;
             ResultFolder cache = openCache(settings, dataset, model);
             Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
             try {
@@ -136,7 +138,7 @@ public final class EvaluateCommand implements Runnable {
                 model.ifPresent(comparison::startFrom);
                 List<UNetScore> scores = new ArrayList<>();
                 if (settings.hasTestCases()) {
-                    scores.addAll(train(comparison, settings, samples, screen));
+                    scores.addAll(train(comparison, settings, samples, pretrained, screen));
                     model.ifPresent(values -> scores.add(comparison.score(TrainingSet.FINAL, values)));
                     RunReport report = RunReport.of(
                                     settings.run(),
@@ -147,12 +149,18 @@ public final class EvaluateCommand implements Runnable {
                             .withAlarms(copies.alarms());
                     String pictures = TypicalImages.html(real.training(), samples, settings.run())
                             + Html.note(copies.description());
-                    show(report, predictions(comparison, settings, scores), pictures, notes(settings), screen);
+                    show(
+                            report,
+                            predictions(comparison, settings, scores, pretrained),
+                            pictures,
+                            notes(settings),
+                            screen);
                 }
                 FolderTree.discard(cache.path().resolve(ModelFiles.NETWORK));
                 copies.requireNone();
                 screen.note(copies.description());
-                recommend(comparison, settings, samples, recommended(scores), cache, screen);
+                gains(scores, pretrained).forEach(screen::note);
+                recommend(comparison, settings, samples, recommended(scores, pretrained), cache, screen);
                 if (model.isPresent() && settings.hasTestCases()) {
                     screen.result(aboutFinalModel(comparison.networkFile(TrainingSet.FINAL), scores));
                 }
@@ -176,8 +184,9 @@ public final class EvaluateCommand implements Runnable {
         return cache;
     }
 
-    private static String predictions(Comparison comparison, ExperimentSettings settings, List<UNetScore> scores) {
-        Kind kind = recommended(scores);
+    private static String predictions(
+            Comparison comparison, ExperimentSettings settings, List<UNetScore> scores, Kind pretrained) {
+        Kind kind = recommended(scores, pretrained);
         UNetScore shown = scores.stream()
                 .filter(score -> score.trainedOn().kind() == kind)
                 .findFirst()
@@ -189,7 +198,8 @@ public final class EvaluateCommand implements Runnable {
                 settings.data().sites());
     }
 
-    private static FloatTensor read(Path model, RunSettings run) {
+    /** Returns the weights in a file, or nothing if it has only the synthetic U-Net of a run that nobody has fine-tuned. */
+    private static Optional<FloatTensor> finalModel(Path model, RunSettings run, Screen screen) {
         try {
             NetworkFile file = NetworkFile.read(model);
             if (!file.run()
@@ -198,7 +208,18 @@ public final class EvaluateCommand implements Runnable {
                     .orElse(false)) {
                 throw new IllegalArgumentException("they are for other images or classes");
             }
-            return SegmentationTraining.weightsIn(file, run);
+            String content = model + " holds " + ModelFiles.describe(file);
+            Optional<Kind> kind = ModelFiles.kindOf(file);
+            if (kind.equals(Optional.of(Kind.ASYNDGAN))) {
+                screen.stage("Warning: " + content + ". " + ModelFiles.NOT_FINE_TUNED
+                        + " The comparison goes on without --weights.");
+                return Optional.empty();
+            }
+            if (!kind.equals(Optional.of(Kind.FINAL))) {
+                throw new IllegalArgumentException("they are " + ModelFiles.describe(file));
+            }
+            screen.stage(content);
+            return Optional.of(SegmentationTraining.weightsIn(file, run));
         } catch (IOException | IllegalArgumentException e) {
             throw new CodedException(
                     ErrorCode.WEIGHTS_INVALID,
@@ -213,13 +234,10 @@ public final class EvaluateCommand implements Runnable {
     }
 
     private String notes(ExperimentSettings settings) {
-        return (weights.isPresent()
-                        ? "Here “both” starts from the final model, in place of the steps on the synthetic images. "
-                        : "")
-                + (knownSplit().covers(settings.data())
-                        ? "The patients have the split that is stored in "
-                                + knownSplit().state() + "."
-                        : UNKNOWN_SPLIT);
+        return knownSplit().covers(settings.data())
+                ? "The patients have the split that is stored in "
+                        + knownSplit().state() + "."
+                : UNKNOWN_SPLIT;
     }
 
     private void show(RunReport report, String predictions, String pictures, String notes, Screen screen) {
@@ -235,12 +253,15 @@ public final class EvaluateCommand implements Runnable {
         screen.note(notes);
     }
 
-    /** Only a clear loss changes the choice, because a choice of the best on the test patients would inflate its score. */
-    static Kind recommended(List<UNetScore> scores) {
+    /**
+     * Only a clear loss that matters changes the choice. The pre-trained U-Net has also seen the other sites' styles,
+     * and a choice of the best on the test patients would inflate its score.
+     */
+    static Kind recommended(List<UNetScore> scores, Kind pretrained) {
         boolean loses = !scores.isEmpty()
                 && Utility.of(scores).sites().stream()
                         .anyMatch(site -> site.ownPatients().prefersOwn());
-        return loses ? Kind.OWN : Kind.BOTH;
+        return loses ? Kind.OWN : pretrained;
     }
 
     private void recommend(
@@ -256,17 +277,27 @@ public final class EvaluateCommand implements Runnable {
                 new TrainingSet(kind, settings.sites()), samples, step -> screen.progress("steps", step, total, ""));
         results.write(ModelFiles.NETWORK, file -> Files.write(file, Files.readAllBytes(network)));
         screen.result(List.of(
+                "We recommend " + kind.description() + ".",
                 kind == Kind.OWN
-                        ? "We recommend the U-Net “own images”, because “both” is worse on your test patients."
-                        : "We recommend the U-Net “both”, which "
-                                + (weights.isPresent()
-                                        ? "started from the final model"
-                                        : "learnt from the synthetic images")
-                                + " and then learnt from your images.",
+                        ? "On your test patients, its Dice is higher by more than " + Utility.NEGLIGIBLE_LOSS
+                                + ". It may fail on scans that are unlike yours."
+                        : "It has also seen the styles of the run's sites, so we prefer it unless your own U-Net is clearly better, and by more than "
+                                + Utility.NEGLIGIBLE_LOSS + ".",
                 howScored(settings, network.getParent()),
                 "To segment new scans with it:",
                 "  " + RunsCommand.PROGRAM + " segment --predict DIR --weights " + RunOutcome.shown(out)
                         + " --out masks"));
+    }
+
+    private static List<String> gains(List<UNetScore> scores, Kind pretrained) {
+        List<Utility.Site> sites =
+                scores.isEmpty() ? List.of() : Utility.of(scores).sites();
+        return sites.stream()
+                .filter(site -> site.ownPatients().pretrainedMinusOwn().exists())
+                .map(site -> "On the test patients of " + site.name() + ", the Dice of “" + pretrained.label()
+                        + "” minus that of “" + Kind.OWN.label() + "” is "
+                        + site.ownPatients().pretrainedMinusOwn().text(3) + ".")
+                .toList();
     }
 
     private static List<String> aboutFinalModel(Path model, List<UNetScore> scores) {
@@ -329,10 +360,14 @@ public final class EvaluateCommand implements Runnable {
     }
 
     private static List<UNetScore> train(
-            Comparison comparison, ExperimentSettings settings, List<TrainingSample> samples, Screen screen) {
+            Comparison comparison,
+            ExperimentSettings settings,
+            List<TrainingSample> samples,
+            Kind pretrained,
+            Screen screen) {
         long total = settings.run().segmentation().steps();
         List<UNetScore> scores = new ArrayList<>();
-        for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, Kind.BOTH)) {
+        for (Kind kind : List.of(Kind.ASYNDGAN, Kind.OWN, pretrained)) {
             for (TrainingSet set : TrainingSet.of(kind, settings.sites())) {
                 screen.stage(
                         "Training the U-Net “" + kind.label() + "”" + (kind.isPerSite() ? " of " + set.owner() : ""));

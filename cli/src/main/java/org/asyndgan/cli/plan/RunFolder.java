@@ -266,7 +266,7 @@ public record RunFolder(Path path) {
                 .orElseGet(() -> (Files.exists(run.settings()) ? run.stateOf(role) : given).resolve(name));
     }
 
-    /** Finds the final model as {@link #find} does, or else the only U-Net. */
+    /** Finds the final model as {@link #find} does, or else the only U-Net. Only {@link ModelFiles#kindOf} tells which it is. */
     public static Path findModel(Path given) {
         Path model = find(given, SegmentationTrainer.NAME, ModelFiles.FINAL);
         return Files.exists(model) ? model : find(given, SegmentationTrainer.NAME, ModelFiles.NETWORK);

@@ -43,7 +43,7 @@ public record HospitalAnswer(List<UNetScore> scores, Map<String, SiteScore> meas
                     + Html.note(
                             "“Own” is the same U-Net, trained on that site’s images alone. A final model has had more steps than it."
                                     + (rows.stream().anyMatch(row -> row.model().kind() == Kind.BOTH)
-                                            ? " “Both” has learnt from the run first, and then from those images."
+                                            ? " “Both” has learnt from the synthetic images first, and then from those images."
                                             : ""));
         }
         return measuredAtSites.isEmpty()
@@ -73,7 +73,10 @@ public record HospitalAnswer(List<UNetScore> scores, Map<String, SiteScore> meas
         List<Row> rows = new ArrayList<>();
         for (TrainingSet own :
                 sets.stream().filter(set -> set.kind() == Kind.OWN).toList()) {
-            List<TrainingSet> models = Stream.of(TrainingSet.FINAL, new TrainingSet(Kind.BOTH, own.ownSites()))
+            List<TrainingSet> models = Stream.of(
+                            TrainingSet.FINAL,
+                            new TrainingSet(Kind.BOTH, own.ownSites()),
+                            new TrainingSet(Kind.ADAPTED, own.ownSites()))
                     .filter(sets::contains)
                     .toList();
             Predicate<String> isOwn = own.ownSites()::contains;
@@ -146,8 +149,10 @@ public record HospitalAnswer(List<UNetScore> scores, Map<String, SiteScore> meas
 
     /** What a sentence calls the U-Net of a training set. */
     static String nameOf(TrainingSet set) {
-        return set.equals(TrainingSet.FINAL)
-                ? "the final model"
-                : "the U-Net “" + set.kind().label() + "”";
+        return switch (set.kind()) {
+            case FINAL -> "the final model";
+            case ADAPTED -> "the adapted final model";
+            default -> "the U-Net “" + set.kind().label() + "”";
+        };
     }
 }

@@ -96,6 +96,7 @@ public record ResultPage(
             case FINAL ->
                 "The final model: the U-Net from the synthetic images, after the sites have fine-tuned it in a few rounds. It has taken more steps than the others, and weights have left the sites.";
             case OWN -> "The real images of that site alone.";
+            case ADAPTED -> "The final model, after further steps on the real images of that site.";
             case BOTH -> "First the synthetic data set (pre-training), and then the real images of that site.";
         };
     }

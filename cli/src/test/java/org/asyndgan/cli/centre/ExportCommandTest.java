@@ -17,6 +17,7 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
@@ -63,7 +64,7 @@ class ExportCommandTest {
 
     @Test
     void doesNotOverwriteByDefault() throws IOException {
-        Path file = Files.writeString(folder.resolve("network.safetensors"), "trained");
+        Path file = saveUNet();
         Path there = Files.writeString(folder.resolve("x"), "years of work");
 
         assertThat(export("--state", folder.toString(), "--out", there.toString()))
@@ -74,6 +75,22 @@ class ExportCommandTest {
         assertThat(export("--state", folder.toString(), "--out", there.toString(), "--overwrite"))
                 .isZero();
         assertThat(there).hasSameBinaryContentAs(file);
+    }
+
+    @Test
+    void refusesADamagedUNet() throws IOException {
+        Path file = saveUNet();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 2] ^= 1;
+        Files.write(file, bytes);
+
+        assertThat(export(
+                        "--state",
+                        folder.toString(),
+                        "--out",
+                        folder.resolve("x").toString()))
+                .isEqualTo(1);
+        assertThat(output.toString()).contains("damaged", "ADG-626");
     }
 
     @Test
@@ -90,6 +107,12 @@ class ExportCommandTest {
                 .isEqualTo(2);
         assertThat(output.toString()).contains(folder + " is the state folder of a segmentation trainer, which");
         assertThat(Files.exists(folder.resolve("x"))).isFalse();
+    }
+
+    private Path saveUNet() throws IOException {
+        Path file = folder.resolve("network.safetensors");
+        new NetworkFile(Map.of("head.bias", FloatTensor.zeros(2)), Map.of()).writeTo(file);
+        return file;
     }
 
     private float[] saveSite() {

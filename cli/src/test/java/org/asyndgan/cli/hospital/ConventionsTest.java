@@ -40,6 +40,7 @@ import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,7 +86,7 @@ class ConventionsTest {
             while (!uNet.isFinished()) {
                 uNet.step();
             }
-            uNet.file(Map.of()).writeTo(centre.resolve(ModelFiles.FINAL));
+            uNet.file(TrainingSet.Kind.FINAL, Map.of()).writeTo(centre.resolve(ModelFiles.FINAL));
         }
     }
 

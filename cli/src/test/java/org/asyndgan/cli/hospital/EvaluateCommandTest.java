@@ -93,13 +93,13 @@ class EvaluateCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 70, OWN", "9, 79, OWN", "9, 80, BOTH", "2, 70, OWN", "2, 79, BOTH", "2, 90, BOTH"})
-    void recommendsTheOwnUNetOnlyIfBothIsClearlyWorseThanItsDiceOf80(
+    @CsvSource({"9, 70, OWN", "9, 79, BOTH", "9, 80, BOTH", "2, 70, OWN", "2, 79, BOTH", "2, 90, BOTH"})
+    void recommendsTheOwnUNetOnlyIfBothLosesWhatMattersAgainstItsDiceOf80(
             int patients, int percent, TrainingSet.Kind expected) {
         List<UNetScore> scores =
                 List.of(score(TrainingSet.Kind.OWN, patients, 80), score(TrainingSet.Kind.BOTH, patients, percent));
 
-        assertThat(EvaluateCommand.recommended(scores)).isEqualTo(expected);
+        assertThat(EvaluateCommand.recommended(scores, TrainingSet.Kind.BOTH)).isEqualTo(expected);
     }
 
     private static UNetScore score(TrainingSet.Kind kind, int patients, int percent) {
@@ -110,22 +110,81 @@ class EvaluateCommandTest {
     }
 
     @Test
-    void startsFromAFinalModelAndScoresIt() throws IOException {
+    void adaptsAFinalModelWhateverItsFileIsCalledAndSegmentsWithIt() throws IOException {
         TinyTraining.in(root);
         SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        FloatTensor weights = saveModel(TrainingSet.Kind.FINAL, "network.safetensors", dataset);
+
+        String printed = String.join(" ", TinyTraining.printedBy(evaluateModel(dataset)));
+
+        NetworkFile adapted = NetworkFile.read(root.resolve("out/results/unets/adapted-mercy-seed1.safetensors"));
+        assertThat(SegmentationTraining.weightsIn(adapted, RUN)
+                        .plus(-1, weights)
+                        .norm())
+                .isStrictlyBetween(0.0, weights.norm() / 10);
+        assertThat(root.resolve("out/utility.csv")).content().contains("final - own", "adapted - own");
+        assertThat(printed)
+                .contains("holds the final model")
+                .doesNotContain("“Both”", "“both”", "fedavg", "pre-training");
+        assertThat(segment("out/results/unets/adapted-mercy-seed1.safetensors"))
+                .contains("holds the adapted final model");
+    }
+
+    @Test
+    void aUNetFromSyntheticImagesIsNeverCalledFedAvg() throws IOException {
+        TinyTraining.in(root);
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        saveModel(TrainingSet.Kind.ASYNDGAN, "final.safetensors", dataset);
+
+        String printed = String.join(" ", TinyTraining.printedBy(evaluateModel(dataset)));
+
+        assertThat(printed)
+                .contains("from synthetic images only", "not a fine-tuned final model")
+                .doesNotContain("FedAvg");
+        assertThat(root.resolve("out/results/unets/final-seed1.safetensors")).doesNotExist();
+        assertThat(segment("model")).contains("from synthetic images only", "not a fine-tuned final model");
+    }
+
+    @Test
+    void refusesAnotherKindOfUNetAndADamagedOne() throws IOException {
+        TinyTraining.in(root);
+        SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
+        saveModel(TrainingSet.Kind.OWN, "final.safetensors", dataset);
+        assertThat(TinyTraining.refused(evaluateModel(dataset))).contains("own images only", "ADG-626");
+
+        saveModel(TrainingSet.Kind.FINAL, "final.safetensors", dataset);
+        byte[] bytes = Files.readAllBytes(root.resolve("model/final.safetensors"));
+        bytes[bytes.length - 4] ^= 1;
+        Files.write(root.resolve("model/final.safetensors"), bytes);
+
+        assertThat(TinyTraining.refused(evaluateModel(dataset))).contains("damaged", "ADG-626");
+        assertThat(TinyTraining.refused(predict("model"))).contains("damaged", "ADG-626");
+    }
+
+    private FloatTensor saveModel(TrainingSet.Kind kind, String name, SyntheticFolder dataset) throws IOException {
         FloatTensor weights = SegmentationTraining.initialWeights(RUN.with("seed", 9));
         try (var model = SegmentationTraining.finished(RUN, weights, dataset.samples())) {
-            model.file(Map.of()).writeTo(root.resolve("model/final.safetensors"));
+            model.file(kind, Map.of()).writeTo(root.resolve("model").resolve(name));
         }
+        return weights;
+    }
 
-        TinyTraining.succeed(
-                Stream.concat(Stream.of(evaluate(dataset)), Stream.of("--weights=" + root.resolve("model")))
-                        .toArray(String[]::new));
+    private String[] evaluateModel(SyntheticFolder dataset) {
+        return Stream.concat(Stream.of(evaluate(dataset)), Stream.of("--weights=" + root.resolve("model")))
+                .toArray(String[]::new);
+    }
 
-        NetworkFile both = NetworkFile.read(root.resolve("out/results/unets/both-mercy-seed1.safetensors"));
-        assertThat(SegmentationTraining.weightsIn(both, RUN).plus(-1, weights).norm())
-                .isStrictlyBetween(0.0, weights.norm() / 10);
-        assertThat(root.resolve("out/utility.csv")).content().contains("final");
+    private String segment(String weights) {
+        return String.join(" ", TinyTraining.printedBy(predict(weights)));
+    }
+
+    private String[] predict(String weights) {
+        return new String[] {
+            "segment",
+            "--predict=" + root.resolve("data/mercy/images"),
+            "--weights=" + root.resolve(weights),
+            "--out=" + root.resolve("masks")
+        };
     }
 
     @Test

@@ -273,9 +273,10 @@ public final class SegmentationTraining implements AutoCloseable {
         return bestStep;
     }
 
-    /** Returns the current weights with all that a prediction needs, and with more metadata. */
-    public NetworkFile file(Map<String, String> more) {
+    /** Returns the current weights with what they were trained on, all that a prediction needs, and more metadata. */
+    public NetworkFile file(TrainingSet.Kind kind, Map<String, String> more) {
         Map<String, String> metadata = new TreeMap<>(more);
+        metadata.put(ModelFiles.KIND, kind.name());
         metadata.put("step", Long.toString(bestStep));
         metadata.put(BrightnessRange.METADATA, StateJson.write(BrightnessRange.of(trainedOn)));
         return NetworkFile.of("segmentation", run, network.parameters(), metadata);

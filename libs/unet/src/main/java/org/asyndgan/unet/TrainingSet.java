@@ -36,13 +36,13 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 : List.of(new TrainingSet(kind, List.of()));
     }
 
-    /** Returns every set in the order of the table, except for the final model, which needs a run's rounds. */
+    /** Returns every set in the order of the table, except for those that need a run's rounds. */
     public static List<TrainingSet> all(List<String> sites) {
         List<TrainingSet> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             all.addAll(of(kind, sites));
         }
-        all.remove(FINAL);
+        all.removeIf(set -> set.kind == Kind.FINAL || set.kind == Kind.ADAPTED);
         return all;
     }
 
@@ -96,7 +96,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
 
     /** Whether the U-Net sees synthetic samples, if only in its pre-training. */
     public boolean usesSynthetic() {
-        return kind == Kind.ASYNDGAN || kind == Kind.BOTH || kind == Kind.FINAL;
+        return kind == Kind.ASYNDGAN || kind == Kind.BOTH || kind == Kind.FINAL || kind == Kind.ADAPTED;
     }
 
     /** What a U-Net is trained on. */
@@ -113,7 +113,9 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         /** A site's own images, after pre-training on AsynDGAN's. */
         BOTH("both-", "both"),
         /** FedAvg from a synthetic start: the U-Net of {@link #ASYNDGAN} after the rounds at the sites. */
-        FINAL("final", "FedAvg from a synthetic start");
+        FINAL("final", "FedAvg from a synthetic start"),
+        /** A site's own images, starting from the U-Net of {@link #FINAL}. */
+        ADAPTED("adapted-", "final model, then own images");
 
         private final String prefix;
         private final String label;
@@ -128,9 +130,22 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
             return label;
         }
 
+        /** What a sentence calls a U-Net of this kind. */
+        public String description() {
+            return switch (this) {
+                case REAL_ALL -> "the U-Net from all real images";
+                case OWN -> "the U-Net from the site's own images only";
+                case FEDAVG -> "the U-Net from FedAvg with a random start";
+                case ASYNDGAN -> "the U-Net from synthetic images only";
+                case BOTH -> "the U-Net from synthetic images and then the site's own";
+                case FINAL -> "the final model (fine-tuned by the run's sites)";
+                case ADAPTED -> "the adapted final model (fine-tuned on the site's own images)";
+            };
+        }
+
         /** Whether each site has its own U-Net of this kind. */
         public boolean isPerSite() {
-            return this == OWN || this == BOTH;
+            return this == OWN || this == BOTH || this == ADAPTED;
         }
     }
 }

@@ -27,7 +27,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.unet.ModelFiles;
@@ -139,7 +138,7 @@ public final class Comparison {
         }
     }
 
-    /** Makes the U-Nets “both” start from these weights [P], instead of a pre-training on the synthetic images. */
+    /** Sets the weights [P] of the final model, from which the U-Nets of {@link TrainingSet.Kind#ADAPTED} start. */
     public void startFrom(FloatTensor weights) {
         start = Optional.of(weights);
     }
@@ -169,10 +168,14 @@ public final class Comparison {
             List<TrainingSample> synthetic,
             LongConsumer steps,
             Function<SegmentationTraining, T> result) {
-        Optional<float[]> weights = set.kind() == TrainingSet.Kind.BOTH
-                ? Optional.of(
-                        finishedWeights.computeIfAbsent(validationSites(set), sites -> pretrain(set, synthetic, steps)))
-                : Optional.empty();
+        Optional<float[]> weights =
+                switch (set.kind()) {
+                    case BOTH ->
+                        Optional.of(finishedWeights.computeIfAbsent(
+                                validationSites(set), sites -> pretrain(set, synthetic, steps)));
+                    case ADAPTED -> Optional.of(start.orElseThrow().toArray());
+                    default -> Optional.empty();
+                };
         RunSettings own = weights.isEmpty()
                 ? run
                 : run.with(Map.of(
@@ -198,8 +201,8 @@ public final class Comparison {
     }
 
     private void save(TrainingSet set, SegmentationTraining uNet) {
-        NetworkFile network = uNet.file(Map.of()).with(LabelLegend.METADATA, legend);
-        folder.write(fileOf(set, NETWORK), file -> SafeTensors.write(file, network.tensors(), network.metadata()));
+        NetworkFile network = uNet.file(set.kind(), Map.of()).with(LabelLegend.METADATA, legend);
+        folder.write(fileOf(set, NETWORK), network::writeInPlace);
     }
 
     private Map<String, Integer> trainingPatients() {
@@ -216,9 +219,6 @@ public final class Comparison {
     }
 
     private float[] pretrain(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        if (start.isPresent()) {
-            return start.get().toArray();
-        }
         RunSettings own =
                 run.with("segmentation.steps", Math.max(1, run.segmentation().steps() - fineTuningSteps()));
         try (SegmentationTraining uNet = new SegmentationTraining(own, validation(set))) {

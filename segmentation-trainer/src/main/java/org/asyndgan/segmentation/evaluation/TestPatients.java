@@ -15,14 +15,20 @@ public record TestPatients(List<UNetScore> scores, Predicate<String> includesSit
         PatientBootstrap own = dice(new TrainingSet(Kind.OWN, ownSites));
         PatientBootstrap synthetic = dice(TrainingSet.ASYNDGAN);
         PatientBootstrap both = dice(new TrainingSet(Kind.BOTH, ownSites));
+        PatientBootstrap finalModel = dice(TrainingSet.FINAL);
+        PatientBootstrap adapted = dice(new TrainingSet(Kind.ADAPTED, ownSites));
 
         return new Choice(
                 count(),
                 own.estimate(),
                 synthetic.estimate(),
                 both.estimate(),
+                finalModel.estimate(),
+                adapted.estimate(),
                 synthetic.minus(own).estimate(),
-                both.minus(own).estimate());
+                both.minus(own).estimate(),
+                finalModel.minus(own).estimate(),
+                adapted.minus(own).estimate());
     }
 
     public int count() {

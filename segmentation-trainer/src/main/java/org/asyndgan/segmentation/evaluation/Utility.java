@@ -31,7 +31,14 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     private static final String BOTH_LEGEND =
             " “Both” takes two thirds of the same number of steps on the synthetic images, and the rest on the own ones; it keeps seeing synthetic ones if the site lacks a class.";
     private static final String FEDAVG_LEGEND =
-            " FedAvg, from random weights (fedavg) or from a synthetic start (final), takes more steps than the other U-Nets, and needs weights to leave the sites.";
+            " FedAvg, from random weights (fedavg), takes more steps than the other U-Nets, and needs weights to leave the sites.";
+    private static final String FINAL_LEGEND =
+            " The final model (final) is FedAvg from a synthetic start. It has taken more steps than the other U-Nets, and needs weights to leave the sites.";
+    private static final String ADAPTED_LEGEND =
+            " “Final model, then own images” adapts it to the site in a third of the usual steps.";
+
+    /** A smaller loss of Dice does not matter, even if it is statistically clear. */
+    public static final double NEGLIGIBLE_LOSS = 0.02;
 
     /** Compares U-Nets that were scored on the same patients. */
     public static Utility of(List<UNetScore> scores) {
@@ -125,6 +132,8 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
             rows.add(site.row(Kind.OWN.label(), Choice::own, choice -> "-"));
             rows.add(site.row(Kind.ASYNDGAN.label(), Choice::synthetic, choice -> choice.syntheticMinusOwn.text(3)));
             rows.add(site.row(Kind.BOTH.label(), Choice::both, choice -> choice.bothMinusOwn.text(3)));
+            rows.add(site.row("final model", Choice::finalModel, choice -> choice.finalMinusOwn.text(3)));
+            rows.add(site.row(Kind.ADAPTED.label(), Choice::adapted, choice -> choice.adaptedMinusOwn.text(3)));
         }
         rows.removeIf(row -> row.stream().skip(2).allMatch("-"::equals));
         return new TextTable(
@@ -140,15 +149,16 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
 
     /** Returns the tables and their legend as Markdown. */
     public String markdown() {
-        boolean hasFedAvg =
-                overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG) || one.isOf(TrainingSet.FINAL));
         return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining())
                 + legend()
-                + (hasFedAvg ? FEDAVG_LEGEND : "");
+                + (overall.stream().anyMatch(one -> one.isOf(TrainingSet.FEDAVG)) ? FEDAVG_LEGEND : "");
     }
 
     public String legend() {
-        return LEGEND + (sites.stream().anyMatch(site -> site.ownPatients.both.exists()) ? BOTH_LEGEND : "");
+        return LEGEND
+                + (sites.stream().anyMatch(site -> site.ownPatients.both.exists()) ? BOTH_LEGEND : "")
+                + (overall.stream().anyMatch(one -> one.isOf(TrainingSet.FINAL)) ? FINAL_LEGEND : "")
+                + (sites.stream().anyMatch(site -> site.ownPatients.adapted.exists()) ? ADAPTED_LEGEND : "");
     }
 
     /** Returns one line per estimate. */
@@ -208,32 +218,42 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
         }
     }
 
-    /** The Dice on some patients if a site trains on its own images, on the synthetic ones, or on both. */
+    /** The Dice on some patients of each U-Net that a site can choose, and its gain over the one from the site's own images. */
     public record Choice(
             int patients,
             Estimate own,
             Estimate synthetic,
             Estimate both,
+            Estimate finalModel,
+            Estimate adapted,
             Estimate syntheticMinusOwn,
-            Estimate bothMinusOwn) {
+            Estimate bothMinusOwn,
+            Estimate finalMinusOwn,
+            Estimate adaptedMinusOwn) {
 
-        /** Whether “both” loses clearly against the own images or, with too few patients to tell, by more than 0.02. */
+        /** The gain of the adapted final model or, without one, of “both”. */
+        public Estimate pretrainedMinusOwn() {
+            return adapted.exists() ? adaptedMinusOwn : bothMinusOwn;
+        }
+
+        /** Whether the pre-trained U-Net's loss matters, and is clear if there are enough patients to tell. */
         public boolean prefersOwn() {
-            return bothMinusOwn.hasInterval() ? bothMinusOwn.high() < 0 : bothMinusOwn.value() < -0.02;
+            Estimate gain = pretrainedMinusOwn();
+            return gain.value() < -NEGLIGIBLE_LOSS && (!gain.hasInterval() || gain.high() < 0);
         }
 
         private Map<String, Estimate> byName() {
-            return new TreeMap<>(Map.of(
-                    "own",
-                    own,
-                    "synthetic",
-                    synthetic,
-                    "both",
-                    both,
-                    "synthetic - own",
-                    syntheticMinusOwn,
-                    "both - own",
-                    bothMinusOwn));
+            Map<String, Estimate> estimates = new TreeMap<>();
+            estimates.put("own", own);
+            estimates.put("synthetic", synthetic);
+            estimates.put("both", both);
+            estimates.put("final", finalModel);
+            estimates.put("adapted", adapted);
+            estimates.put("synthetic - own", syntheticMinusOwn);
+            estimates.put("both - own", bothMinusOwn);
+            estimates.put("final - own", finalMinusOwn);
+            estimates.put("adapted - own", adaptedMinusOwn);
+            return estimates;
         }
     }
 }

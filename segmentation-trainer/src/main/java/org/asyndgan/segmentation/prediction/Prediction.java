@@ -226,7 +226,8 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
     }
 
-    private NetworkFile readWeights() {
+    /** Reads the network, or fails with ADG-626. */
+    public NetworkFile readWeights() {
         try {
             return NetworkFile.read(weights);
         } catch (IOException e) {

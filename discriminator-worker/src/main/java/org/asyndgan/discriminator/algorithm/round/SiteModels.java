@@ -22,7 +22,6 @@ import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.LabelLegend;
-import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteScore;
@@ -31,6 +30,7 @@ import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TestSet;
 import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.dice.SegmentationScore;
 
 /** The folder with a site's U-Nets of one run, and their scores on its patients. I/O errors are thrown as ADG-511. Not thread-safe. */
@@ -82,14 +82,16 @@ public final class SiteModels {
     void saveOwn(SegmentationTraining uNet) {
         save(
                 ModelFiles.OWN,
-                uNet.file(Map.of(
-                        ModelFiles.WITHHELD_PATIENTS,
-                        Integer.toString(data.borrowed().size()))));
+                uNet.file(
+                        Kind.OWN,
+                        Map.of(
+                                ModelFiles.WITHHELD_PATIENTS,
+                                Integer.toString(data.borrowed().size()))));
     }
 
     /** Keeps the synthetic U-Net, and returns the score that may leave the site. */
     Optional<SiteScore> validate(RoundNetwork network) {
-        save(ModelFiles.NETWORK, network);
+        save(ModelFiles.NETWORK, Kind.ASYNDGAN, network);
         if (data.borrowed().isEmpty()) {
             return publishable(ModelFiles.NETWORK, this::testScore, /* isOptimistic= */ false);
         }
@@ -98,7 +100,7 @@ public final class SiteModels {
 
     /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
     Optional<SiteScore> keepFinal(RoundNetwork network) {
-        save(ModelFiles.FINAL, network);
+        save(ModelFiles.FINAL, network.updates() > 0 ? Kind.FINAL : Kind.ASYNDGAN, network);
         List<String> summary = summary(network);
         write(SUMMARY, file -> Files.write(file, summary));
         return publishable(ModelFiles.FINAL, this::testScore, /* isOptimistic= */ false);
@@ -209,19 +211,14 @@ public final class SiteModels {
         }
     }
 
-    private void save(String file, RoundNetwork network) {
+    private void save(String file, Kind kind, RoundNetwork network) {
         try (var uNet = SegmentationTraining.finished(run, network.weights(), data.training())) {
-            save(file, uNet.file(Map.of()));
+            save(file, uNet.file(kind, Map.of()));
         }
     }
 
     private void save(String name, NetworkFile network) {
-        write(
-                name,
-                file -> SafeTensors.write(
-                        file,
-                        network.tensors(),
-                        network.with(LabelLegend.METADATA, legend).metadata()));
+        write(name, network.with(LabelLegend.METADATA, legend)::writeInPlace);
     }
 
     private void write(String name, AtomicFile.Writing writing) {

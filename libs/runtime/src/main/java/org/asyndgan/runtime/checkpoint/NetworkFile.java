@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
@@ -32,6 +35,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
     private static final String DRAFT = "draft.";
     private static final String ORIGIN = "origin";
     private static final String ORIGIN_CHECKSUM = "origin-checksum";
+    private static final String CONTENT_CHECKSUM = "content-checksum";
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .build();
@@ -116,14 +120,39 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         return Long.toHexString(checksum.getValue());
     }
 
-    /** Reads any safetensors file, including those written by other programs. */
+    /**
+     * Reads any safetensors file, including those written by other programs.
+     *
+     * @throws IOException also if the file has a checksum, as all of ours do, and does not match it
+     */
     public static NetworkFile read(Path file) throws IOException {
-        return new NetworkFile(SafeTensors.read(file), SafeTensors.open(file).metadata());
+        Map<String, String> metadata = new TreeMap<>(SafeTensors.open(file).metadata());
+        String expected = metadata.remove(CONTENT_CHECKSUM);
+        var network = new NetworkFile(SafeTensors.read(file), metadata);
+        if (expected != null && !expected.equals(network.contentChecksum())) {
+            throw new IOException("the file is damaged, because it does not match the " + CONTENT_CHECKSUM
+                    + " in its metadata; copy it again, or remove that entry if you have changed it on purpose");
+        }
+        return network;
     }
 
     /** Writes the file atomically. */
     public void writeTo(Path file) throws IOException {
-        AtomicFile.write(file, fresh -> SafeTensors.write(fresh, tensors, metadata));
+        AtomicFile.write(file, this::writeInPlace);
+    }
+
+    /** Writes the file directly, for a caller that moves it into place itself. */
+    public void writeInPlace(Path file) throws IOException {
+        Map<String, String> checked = new TreeMap<>(metadata);
+        checked.put(CONTENT_CHECKSUM, contentChecksum());
+        SafeTensors.write(file, tensors, checked);
+    }
+
+    /** Covers the metadata, and the tensors with their names and shapes, in any order. */
+    private String contentChecksum() {
+        Map<String, String> shapes = new TreeMap<>();
+        tensors.forEach((name, tensor) -> shapes.put(name, Arrays.toString(tensor.shape())));
+        return Sha256.hex((checksum() + shapes + new TreeMap<>(metadata)).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The settings of the run that trained the network; empty if the metadata has no valid run file. */
