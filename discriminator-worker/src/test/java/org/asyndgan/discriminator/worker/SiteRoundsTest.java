@@ -39,6 +39,7 @@ import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,13 +93,46 @@ class SiteRoundsTest implements SiteRoundLog {
         IntStream.rangeClosed(0, 3).forEach(this::work);
 
         assertThat(replies).extracting(reply -> reply.score().isPresent()).containsExactly(true, false, false, true);
-        assertThat(replies).allMatch(reply -> reply.update().isEmpty());
+        assertThat(replies).allMatch(reply -> reply.update().isEmpty() && !reply.sendsWeights());
         assertThat(replies.get(0).score().orElseThrow().optimistic()).isFalse();
         assertThat(SegmentationTraining.weightsIn(NetworkFile.read(model(ModelFiles.FINAL)), RUN))
                 .isEqualTo(network(3).weights());
         assertThat(model(SiteModels.SUMMARY))
                 .content()
                 .contains("5 test patients", "segment --predict", "own images is BETTER");
+    }
+
+    @Test
+    void withoutAgreementItNeverSaysThatItFineTunes() throws IOException {
+        site(3, 0);
+        sendsWeights = false;
+        work(0);
+        networks.add(network(1));
+
+        try (SiteRounds rounds = open()) {
+            rounds.pollOnce();
+
+            assertThat(rounds.activity()).startsWith("skipping round 1 of 2");
+        }
+    }
+
+    @Test
+    void eachFileSaysWhatItsUNetHasLearntFrom() throws IOException {
+        site(3, 0);
+        work(0, 3);
+        assertThat(kindOf(ModelFiles.OWN)).contains(Kind.OWN);
+        assertThat(kindOf(ModelFiles.NETWORK)).contains(Kind.ASYNDGAN);
+        assertThat(kindOf(ModelFiles.FINAL)).contains(Kind.FINAL);
+
+        state = "without updates";
+        networks.add(new RoundNetwork(3, 0, false, 0, network(0).weights()));
+        work();
+
+        assertThat(kindOf(ModelFiles.FINAL)).contains(Kind.ASYNDGAN);
+    }
+
+    private Optional<Kind> kindOf(String file) throws IOException {
+        return ModelFiles.kindOf(NetworkFile.read(model(file)));
     }
 
     @Test
@@ -119,7 +153,7 @@ class SiteRoundsTest implements SiteRoundLog {
 
         IntStream.of(0, 1, 3).forEach(this::work);
 
-        assertThat(replies).hasSize(3).allMatch(reply -> reply.score().isEmpty());
+        assertThat(replies).hasSize(3).allMatch(reply -> reply.score().isEmpty() && reply.sendsWeights());
         assertThat(replies.get(1).update().orElseThrow().patients()).isEqualTo(3);
         assertThat(model(SiteModels.SUMMARY)).content().contains("NO SCORE");
     }

@@ -9,19 +9,31 @@ import org.asyndgan.base.FloatTensor;
  * @param score only for the first and the final network, if the site has enough patients
  * @param update only in a round of fine-tuning, if the site's staff have agreed to send weights
  * @param keptModel the {@link RoundNetwork#checksum} of the final model. With {@link #NO_MODEL} in the last round, the site has left early
+ * @param sendsWeights whether the site fine-tunes, so that the trainer need not wait for weights that never come
  */
-public record RoundReply(int round, int revision, Optional<SiteScore> score, Optional<Update> update, long keptModel) {
+public record RoundReply(
+        int round,
+        int revision,
+        Optional<SiteScore> score,
+        Optional<Update> update,
+        long keptModel,
+        boolean sendsWeights) {
 
     public static final long NO_MODEL = -1;
 
     /** Creates a reply that confirms no final model. */
     public RoundReply(int round, int revision, Optional<SiteScore> score, Optional<Update> update) {
-        this(round, revision, score, update, NO_MODEL);
+        this(round, revision, score, update, NO_MODEL, update.isPresent());
     }
 
     /** Creates a reply that only tells the trainer not to wait. */
     public static RoundReply empty(int round, int revision) {
         return new RoundReply(round, revision, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a copy that says whether the site fine-tunes. */
+    public RoundReply withSendsWeights(boolean sends) {
+        return new RoundReply(round, revision, score, update, keptModel, sends);
     }
 
     /**

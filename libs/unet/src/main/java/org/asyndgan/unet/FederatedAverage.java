@@ -1,5 +1,7 @@
 package org.asyndgan.unet;
 
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.asyndgan.base.FloatTensor;
@@ -14,9 +16,18 @@ public final class FederatedAverage {
     /** Allows for rounding, which is coarser on some devices. */
     private static final double TOLERANCE = 1.1;
 
+    /** With fewer senders, one of them would set the median. */
+    private static final int MIN_SENDERS_TO_CLIP = 3;
+
+    /** Under Muon, honest changes are about equally long. */
+    private static final double MAX_LENGTH_PER_MEDIAN = 1.25;
+
+    private static final double MAX_SHARE = 1 / 3.0;
+    private static final double MAX_SHARE_PER_EQUAL_SHARE = 2;
+
     private FederatedAverage() {}
 
-    /** Returns the mean of one or more updates, [P]. Its last bits depend on their order. */
+    /** Returns the mean of one or more updates from trusted sites, [P]. Its last bits depend on their order. */
     public static FloatTensor of(List<RoundReply.Update> updates) {
         double patients =
                 updates.stream().mapToDouble(RoundReply.Update::patients).sum();
@@ -27,21 +38,40 @@ public final class FederatedAverage {
         return mean;
     }
 
-    /** Shortens each change from the start [P] to at most twice the median's length. Under Muon, honest changes are about equally long. */
-    public static List<RoundReply.Update> clipped(List<RoundReply.Update> updates, FloatTensor start) {
+    /**
+     * Returns the mean with a bound on each share, because nobody can verify a number of patients. Up to three sites
+     * count equally. Among more, a share is at most a third, and at most twice an equal share.
+     */
+    public static FloatTensor withBoundedShares(List<RoundReply.Update> updates) {
+        double equalShare = 1.0 / updates.size();
+        double maxShare = Math.max(equalShare, Math.min(MAX_SHARE, MAX_SHARE_PER_EQUAL_SHARE * equalShare));
+        // The share that a large site loses goes to the smaller ones.
+        List<RoundReply.Update> largestFirst = updates.stream()
+                .sorted(Comparator.comparingInt(RoundReply.Update::patients).reversed())
+                .toList();
+        double remainingPatients =
+                updates.stream().mapToDouble(RoundReply.Update::patients).sum();
+        double remainingShare = 1;
+        FloatTensor mean = FloatTensor.zeros(updates.get(0).weights().size());
+        for (RoundReply.Update update : largestFirst) {
+            double share = Math.min(maxShare, remainingShare * update.patients() / remainingPatients);
+            mean = mean.plus(share, update.weights());
+            remainingShare -= share;
+            remainingPatients -= update.patients();
+        }
+        return mean;
+    }
+
+    /** The L2 norm to which longer changes from the start [P] are clipped; infinite if there are too few to judge. */
+    public static double maxLength(Collection<RoundReply.Update> updates, FloatTensor start) {
+        if (updates.size() < MIN_SENDERS_TO_CLIP) {
+            return Double.POSITIVE_INFINITY;
+        }
         double[] lengths = updates.stream()
                 .mapToDouble(update -> update.weights().plus(-1, start).norm())
                 .sorted()
                 .toArray();
-        double limit = 2 * lengths[(lengths.length - 1) / 2];
-        return updates.stream()
-                .map(update -> {
-                    FloatTensor change = update.weights().plus(-1, start);
-                    return change.norm() <= limit
-                            ? update
-                            : new RoundReply.Update(update.patients(), start.plus(limit / change.norm(), change));
-                })
-                .toList();
+        return MAX_LENGTH_PER_MEDIAN * lengths[(lengths.length - 1) / 2];
     }
 
     /**

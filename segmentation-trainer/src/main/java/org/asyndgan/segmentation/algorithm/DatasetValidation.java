@@ -1,17 +1,22 @@
 package org.asyndgan.segmentation.algorithm;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.asyndgan.protocol.SiteScore;
 
 /**
  * The verdict on a synthetic data set, from the sites' scores of a U-Net that was trained on it alone.
  *
- * <p>Each site counts equally. An optimistic score can show that the data set is poor, but not that it is useful.
+ * <p>Each site has one vote, and a verdict needs a majority of at least two, so that no site of several decides it.
+ * An optimistic score can show that the data set is poor, but not that it is useful.
+ *
+ * @param sites the number of sites in the run, including those without a score
  */
-public record DatasetValidation(List<SiteScore> scores) {
+public record DatasetValidation(List<SiteScore> scores, int sites) {
 
-    public static final DatasetValidation NONE = new DatasetValidation(List.of());
+    public static final DatasetValidation NONE = new DatasetValidation(List.of(), 0);
 
     /** A data set is poor below this fraction of the Dice from the sites' own images. */
     private static final double MIN_RATIO = 0.8;
@@ -23,50 +28,39 @@ public record DatasetValidation(List<SiteScore> scores) {
         scores = List.copyOf(scores);
     }
 
-    public boolean isPoor() {
-        return fallsShort(scores) || fallsShort(onTestPatients());
+    public Verdict verdict() {
+        if (mostAgree(scores, DatasetValidation::isLow) || mostAgree(onTestPatients(), DatasetValidation::isLow)) {
+            return Verdict.POOR;
+        }
+        return mostAgree(onTestPatients(), DatasetValidation::isUseful) ? Verdict.VALIDATED : Verdict.UNVALIDATED;
     }
 
     /** Whether the data set has passed for every class, and at every site that has scored it. */
     public boolean isValidated() {
-        return hasPassed() && exceptions().isEmpty();
+        return verdict() == Verdict.VALIDATED
+                && dissent().isEmpty()
+                && unscoredClasses().isEmpty();
     }
 
-    private boolean hasPassed() {
-        return !isPoor() && mean(onTestPatients()).dice() >= MIN_DICE;
+    private boolean mostAgree(List<SiteScore> voters, Predicate<SiteScore> vote) {
+        long votes = voters.stream().filter(vote).count();
+        return votes >= minVotes() && 2 * votes > voters.size();
     }
 
-    private String exceptions() {
-        List<String> omitted = new ArrayList<>(onTestPatients().get(0).omitted());
-        onTestPatients().forEach(score -> omitted.retainAll(score.omitted()));
-        long poor = scores.stream().filter(DatasetValidation::isLow).count();
-        return (poor == 0 ? "" : " It is POOR for " + poor + " of the " + scores.size() + " sites that scored it.")
-                + (omitted.isEmpty()
-                        ? ""
-                        : " It is UNVALIDATED for " + String.join(", ", omitted)
-                                + ", which no site has in five test patients.");
+    private int minVotes() {
+        return sites > 1 ? 2 : 1;
     }
 
     private List<SiteScore> onTestPatients() {
         return scores.stream().filter(score -> !score.optimistic()).toList();
     }
 
-    /** Half of the sites must agree with the mean, so that one among many cannot decide. */
-    private static boolean fallsShort(List<SiteScore> scores) {
-        return isLow(mean(scores))
-                && 2 * scores.stream().filter(DatasetValidation::isLow).count() >= scores.size();
-    }
-
     private static boolean isLow(SiteScore score) {
         return score.ownDice() >= MIN_DICE && score.dice() < MIN_RATIO * score.ownDice();
     }
 
-    private static SiteScore mean(List<SiteScore> scores) {
-        return new SiteScore(
-                scores.stream().mapToDouble(SiteScore::dice).average().orElse(0),
-                scores.stream().mapToDouble(SiteScore::ownDice).average().orElse(0),
-                scores.stream().anyMatch(SiteScore::optimistic),
-                List.of());
+    private static boolean isUseful(SiteScore score) {
+        return score.dice() >= MIN_DICE && !isLow(score);
     }
 
     /** States the verdict and its evidence, without naming a site. */
@@ -74,22 +68,71 @@ public record DatasetValidation(List<SiteScore> scores) {
         if (scores.isEmpty()) {
             return "The data set is UNVALIDATED: no site has reported a score for it on real patients.";
         }
-        if (isPoor()) {
-            return "The data set is POOR: " + evidence(fallsShort(onTestPatients()) ? onTestPatients() : scores)
-                    + " Do not train on it alone.";
-        }
-        if (hasPassed()) {
-            return "The sites have " + (isValidated() ? "" : "partly ") + "validated the data set: "
-                    + evidence(onTestPatients()) + exceptions();
-        }
-        return "The data set is UNVALIDATED: " + evidence(scores)
-                + (onTestPatients().isEmpty()
-                        ? " No site has five test patients, so some of the scored patients have taught the generator."
-                        : " Both U-Nets have learnt too little for a verdict.");
+        return switch (verdict()) {
+            case POOR ->
+                "The data set is POOR: "
+                        + evidence(mostAgree(onTestPatients(), DatasetValidation::isLow) ? onTestPatients() : scores)
+                        + " Do not train on it alone.";
+            case VALIDATED ->
+                "The sites have validated the data set: " + evidence(onTestPatients()) + dissent() + unscoredClasses();
+            case UNVALIDATED -> "The data set is UNVALIDATED: " + evidence(scores) + whyUnvalidated() + dissent();
+        };
     }
 
     private static String evidence(List<SiteScore> scores) {
+        var median = new SiteScore(
+                median(scores, SiteScore::dice),
+                median(scores, SiteScore::ownDice),
+                scores.stream().anyMatch(SiteScore::optimistic),
+                List.of());
         return "on the real patients of " + scores.size() + (scores.size() == 1 ? " site" : " sites")
-                + ", a U-Net from it has a mean " + mean(scores) + ".";
+                + ", a U-Net from it has a median " + median + ".";
+    }
+
+    private static double median(List<SiteScore> scores, ToDoubleFunction<SiteScore> value) {
+        return new Median().evaluate(scores.stream().mapToDouble(value).toArray());
+    }
+
+    private String whyUnvalidated() {
+        if (onTestPatients().size() < minVotes()) {
+            return onTestPatients().isEmpty()
+                    ? " No site has five test patients, so some of the scored patients have taught the generator."
+                    : " Only one site has scored it on five test patients, and a verdict needs two.";
+        }
+        return onTestPatients().stream().anyMatch(score -> isUseful(score) || isLow(score))
+                ? " Too few sites agree on a verdict."
+                : " Both U-Nets have learnt too little for a verdict.";
+    }
+
+    private String dissent() {
+        long low = scores.stream().filter(DatasetValidation::isLow).count();
+        return low == 0
+                ? ""
+                : " It is reported as POOR for " + low + " of the " + scores.size() + " sites that scored it.";
+    }
+
+    private String unscoredClasses() {
+        List<String> unscored = onTestPatients().stream()
+                .flatMap(score -> score.omitted().stream())
+                .distinct()
+                .filter(name -> sitesThatScored(name) < minVotes())
+                .toList();
+        return unscored.isEmpty()
+                ? ""
+                : " It is UNVALIDATED for " + String.join(", ", unscored)
+                        + ", which too few sites have in five test patients.";
+    }
+
+    private long sitesThatScored(String className) {
+        return onTestPatients().stream()
+                .filter(score -> !score.omitted().contains(className))
+                .count();
+    }
+
+    /** What most sites say about the data set as a whole. */
+    public enum Verdict {
+        VALIDATED,
+        POOR,
+        UNVALIDATED
     }
 }

@@ -1,7 +1,6 @@
 package org.asyndgan.segmentation.algorithm;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,7 @@ public final class RoundCoordinator {
     private long beganAt;
     private boolean isDone;
 
-    /** Creates a coordinator that reports late sites and rejected weights to {@code warnings}. Call {@link #start} next. */
+    /** Creates a coordinator that reports late sites, and rejected or clipped weights, to {@code warnings}. Call {@link #start} next. */
     public RoundCoordinator(
             RunSettings run, TrainerRoundLog log, Duration deadline, LongSupplier nanoTime, Consumer<String> warnings) {
         this.run = run;
@@ -64,9 +63,10 @@ public final class RoundCoordinator {
                 replies.computeIfAbsent(site, first -> new SiteReplies()).add(reply, revision);
             }
         });
-        return new DatasetValidation(replies.values().stream()
+        List<SiteScore> scores = replies.values().stream()
                 .flatMap(site -> site.scores.values().stream())
-                .toList());
+                .toList();
+        return new DatasetValidation(scores, log.members().size());
     }
 
     /** Starts or resumes the rounds for the weights [P] that were trained on this revision of the data set. */
@@ -119,12 +119,28 @@ public final class RoundCoordinator {
         return replies.computeIfAbsent(site, first -> new SiteReplies());
     }
 
-    /** The sites that the round waits for. One that has missed a round is awaited only if no other has sent weights, until it has caught up. */
+    /**
+     * The sites that the round waits for. One that has missed a round is not awaited until it has caught up, unless it
+     * sends weights and no other site has sent any.
+     */
     public List<SiteId> awaited() {
-        List<SiteId> present = repliedIn(current.round() - 1);
-        List<SiteId> awaited = new ArrayList<>(lacksUpdate() ? members.keySet() : present);
-        awaited.removeAll(repliedIn(current.round()));
-        return isDone ? List.of() : awaited;
+        if (isDone) {
+            return List.of();
+        }
+        List<SiteId> present = repliedIn(previousRound());
+        boolean lacksUpdate = lacksUpdate();
+        return members.keySet().stream()
+                .filter(site -> present.contains(site)
+                        || (lacksUpdate && repliesOf(site).isSender()))
+                .filter(site -> repliesOf(site).lastRound < current.round())
+                .toList();
+    }
+
+    /** A final round without updates may directly follow the validation. */
+    private int previousRound() {
+        return current.round() == run.finalRound() && current.updates() == 0
+                ? RoundNetwork.VALIDATION
+                : current.round() - 1;
     }
 
     private boolean lacksUpdate() {
@@ -140,30 +156,34 @@ public final class RoundCoordinator {
     }
 
     private RoundNetwork afterValidation() {
-        boolean isPoor = result().validation().isPoor();
+        if (members.keySet().stream().noneMatch(site -> repliesOf(site).isSender())) {
+            return withoutFineTuning();
+        }
+        boolean isPoor = result().validation().verdict() == DatasetValidation.Verdict.POOR;
         FloatTensor weights = isPoor
                 ? current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run))
                 : current.weights();
         return new RoundNetwork(1, current.revision(), isPoor, 0, weights);
     }
 
+    private RoundNetwork withoutFineTuning() {
+        return new RoundNetwork(run.finalRound(), current.revision(), /* shrunk= */ false, 0, synthetic.weights());
+    }
+
     private RoundNetwork averaged() {
-        List<RoundReply.Update> updates = members.keySet().stream()
-                .flatMap(site -> acceptedUpdate(site).stream())
-                .toList();
+        Map<SiteId, RoundReply.Update> updates = new TreeMap<>();
+        members.keySet().forEach(site -> acceptedUpdate(site).ifPresent(update -> updates.put(site, update)));
+        double maxLength = FederatedAverage.maxLength(updates.values(), current.weights());
+        updates.replaceAll((site, update) -> clipped(site, update, maxLength));
         int next = current.round() + 1;
         int total = current.updates() + updates.size();
         if (next == run.finalRound() && total == 0) {
-            return new RoundNetwork(next, current.revision(), /* shrunk= */ false, 0, synthetic.weights());
+            return withoutFineTuning();
         }
-        return new RoundNetwork(
-                next,
-                current.revision(),
-                current.shrunk(),
-                total,
-                updates.isEmpty()
-                        ? current.weights()
-                        : FederatedAverage.of(FederatedAverage.clipped(updates, current.weights())));
+        FloatTensor weights = updates.isEmpty()
+                ? current.weights()
+                : FederatedAverage.withBoundedShares(List.copyOf(updates.values()));
+        return new RoundNetwork(next, current.revision(), current.shrunk(), total, weights);
     }
 
     /** A site cannot claim more patients than it has images, for which it had to share masks. */
@@ -173,11 +193,31 @@ public final class RoundCoordinator {
             return Optional.empty();
         }
         if (!FederatedAverage.isReachable(update.weights(), current, run)) {
-            warnings.accept("The weights of site " + site + " in round " + current.round()
-                    + " are left out, because they are not finite, or further off than its steps can lead.");
+            warn(site, "are left out, because they are not finite, or further off than its steps can lead.");
+            return Optional.empty();
+        }
+        if (update.weights().equals(current.weights())) {
+            warn(site, "are left out, because they are unchanged.");
             return Optional.empty();
         }
         return Optional.of(new RoundReply.Update(Math.min(update.patients(), members.get(site)), update.weights()));
+    }
+
+    private RoundReply.Update clipped(SiteId site, RoundReply.Update update, double maxLength) {
+        FloatTensor change = update.weights().plus(-1, current.weights());
+        double factor = maxLength / change.norm();
+        if (factor >= 1) {
+            return update;
+        }
+        warn(
+                site,
+                "have changed more than the other sites' weights, so the change is clipped to " + (int) (100 * factor)
+                        + " % of its length.");
+        return new RoundReply.Update(update.patients(), current.weights().plus(factor, change));
+    }
+
+    private void warn(SiteId site, String what) {
+        warnings.accept("The weights of site " + site + " in round " + current.round() + " " + what);
     }
 
     public boolean isDone() {
@@ -218,6 +258,7 @@ public final class RoundCoordinator {
         final NavigableMap<Integer, RoundReply.Update> updates = new TreeMap<>();
         int lastRound = -1;
         int sentUpdates;
+        boolean sendsWeights;
         long keptModel = RoundReply.NO_MODEL;
 
         /** Ignores a repeated reply, and the content of one for another revision of the data set. */
@@ -229,6 +270,11 @@ public final class RoundCoordinator {
                 sentUpdates += reply.update().isPresent() ? 1 : 0;
             }
             lastRound = Math.max(lastRound, reply.round());
+            sendsWeights = reply.sendsWeights();
+        }
+
+        boolean isSender() {
+            return sendsWeights || !updates.isEmpty();
         }
     }
 }

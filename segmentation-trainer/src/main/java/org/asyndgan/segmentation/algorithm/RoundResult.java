@@ -47,7 +47,7 @@ public record RoundResult(
     }
 
     public DatasetValidation validation() {
-        return new DatasetValidation(List.copyOf(syntheticScores.values()));
+        return new DatasetValidation(List.copyOf(syntheticScores.values()), sentUpdates.size());
     }
 
     /** The results so far that are not warnings, as sentences: a good verdict, and then each site's scores. */

@@ -215,7 +215,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                     inbox.openRounds(),
                     Duration.ofMinutes(properties.roundMinutes()),
                     System::nanoTime,
-                    telemetry::leftOut));
+                    telemetry::roundWarning));
             rounds.get().start(training.weights(), received.first().origin().revision());
         }
     }
@@ -248,7 +248,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private void save(TrainingSet set, SegmentationTraining uNet, String networkFile, String scoreFile) {
         Map<String, String> metadata = new TreeMap<>();
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
-        write(networkFile, uNet.file(metadata)::writeTo);
+        write(networkFile, uNet.file(set.kind(), metadata)::writeTo);
         if (!test.sites().isEmpty()) {
             UNetScore score = uNet.score(set, test);
             write(scoreFile, score::writeTo);

@@ -63,7 +63,8 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             .publishedWithoutText()
             .gauge("asyndgan.segmenter.round", "round")
             .health("{stage}", "the replies of {awaited}");
-    private static final EventType LEFT_OUT = EventType.warn("leftOut").published();
+    private static final EventType ROUND_WARNING =
+            EventType.warn("roundWarning").published();
     private static final EventType FINISHED = EventType.info("finished").published();
     private static final EventType RESULT = EventType.info("result");
     private static final EventType CAVEAT = EventType.warn("caveat");
@@ -147,8 +148,8 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         }
     }
 
-    void leftOut(String reason) {
-        telemetry.event(LEFT_OUT).with("reason", reason).emit();
+    void roundWarning(String reason) {
+        telemetry.event(ROUND_WARNING).with("reason", reason).emit();
     }
 
     void finished(RoundResult result) {

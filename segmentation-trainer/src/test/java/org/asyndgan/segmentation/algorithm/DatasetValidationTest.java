@@ -10,51 +10,71 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DatasetValidationTest {
 
+    private static final SiteScore GOOD = new SiteScore(0.8, 0.8, false, List.of());
+    private static final SiteScore LOW = new SiteScore(0.6, 0.8, false, List.of());
+    private static final SiteScore OPTIMISTIC = new SiteScore(0.9, 0.5, true, List.of());
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.71, 0.83, false, have validated",
+        "0.44, 0.83, false, set is POOR",
+        "0.48, 0.53, false, have validated",
+        "0.44, 0.83, true, set is POOR",
+        "0.83, 0.83, true, set is UNVALIDATED",
+        "0.05, 0.04, false, set is UNVALIDATED"
+    })
+    void twoSitesThatAgreeDecideWhateverAThirdReports(
+            double dice, double ownDice, boolean isOptimistic, String verdict) {
+        var honest = new SiteScore(dice, ownDice, isOptimistic, List.of());
+
+        assertThat(of(honest).text()).as("in a run with one site").contains(verdict);
+        for (boolean claimsOptimism : List.of(false, true)) {
+            assertThat(of(honest, honest, new SiteScore(0, 1, claimsOptimism, List.of()))
+                            .text())
+                    .contains(verdict);
+            assertThat(of(honest, honest, new SiteScore(1, 0, claimsOptimism, List.of()))
+                            .text())
+                    .contains(verdict);
+        }
+    }
+
     @Test
-    void namesAClassThatNoSiteCouldScore() {
-        var validation = new DatasetValidation(List.of(
+    void reportsASiteThatDisagreesAndKeepsItsScoreOutOfTheEvidence() {
+        DatasetValidation validation = of(GOOD, GOOD, new SiteScore(0, 1, false, List.of()));
+
+        assertThat(validation.isValidated()).isFalse();
+        assertThat(validation.text()).contains("Dice 0.80, against 0.80", "POOR for 1 of the 3 sites");
+    }
+
+    @Test
+    void twoSitesThatDisagreeGiveNoVerdict() {
+        assertThat(of(LOW, GOOD).text()).contains("set is UNVALIDATED", "POOR for 1 of the 2 sites");
+    }
+
+    @Test
+    void optimisticScoresCannotOutweighTwoSitesWithTestPatients() {
+        assertThat(of(LOW, LOW, OPTIMISTIC, OPTIMISTIC, OPTIMISTIC).verdict())
+                .isEqualTo(DatasetValidation.Verdict.POOR);
+    }
+
+    @Test
+    void namesAClassThatOnlyOneSiteCouldScore() {
+        DatasetValidation validation = of(
                 new SiteScore(0.9, 0.9, false, List.of("cyst", "tumour")),
-                new SiteScore(0.9, 0.9, false, List.of("tumour"))));
+                new SiteScore(0.9, 0.9, false, List.of("tumour")),
+                GOOD);
 
         assertThat(validation.isValidated()).isFalse();
         assertThat(validation.text()).contains("UNVALIDATED for tumour,");
     }
 
     @Test
-    void oneSiteOfThreeCannotMakeADataSetPoor() {
-        var good = new SiteScore(0.85, 0.85, false, List.of());
-
-        assertThat(new DatasetValidation(List.of(good, good, new SiteScore(0, 1, false, List.of()))).isPoor())
-                .isFalse();
+    void theOnlyScoreAmongSeveralSitesGivesNoVerdict() {
+        assertThat(new DatasetValidation(List.of(LOW), 3).text()).contains("set is UNVALIDATED", "needs two");
+        assertThat(new DatasetValidation(List.of(GOOD), 3).text()).contains("set is UNVALIDATED", "needs two");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "0.71, 0.83, false, have validated",
-        "0.44, 0.83, false, is POOR",
-        "0.48, 0.53, false, have validated",
-        "0.44, 0.83, true, is POOR",
-        "0.83, 0.83, true, is UNVALIDATED",
-        "0.05, 0.04, false, is UNVALIDATED"
-    })
-    void judgesADiceByThatFromOwnImages(double dice, double ownDice, boolean isOptimistic, String verdict) {
-        assertThat(new DatasetValidation(List.of(new SiteScore(dice, ownDice, isOptimistic, List.of()))).text())
-                .contains(verdict);
-    }
-
-    @Test
-    void optimisticScoresCannotOutweighTestPatients() {
-        assertThat(new DatasetValidation(List.of(
-                                new SiteScore(0.6, 0.8, false, List.of()), new SiteScore(0.9, 0.5, true, List.of())))
-                        .isPoor())
-                .isTrue();
-    }
-
-    @Test
-    void aGoodMeanDoesNotHideAPoorSite() {
-        assertThat(new DatasetValidation(List.of(
-                                new SiteScore(0.6, 0.8, false, List.of()), new SiteScore(0.8, 0.8, false, List.of())))
-                        .text())
-                .contains("partly validated", "POOR for 1 of the 2 sites");
+    private static DatasetValidation of(SiteScore... scores) {
+        return new DatasetValidation(List.of(scores), scores.length);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
@@ -21,9 +22,10 @@ import org.asyndgan.unet.SegmentationTraining;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two scripted sites, whose updates add a constant to every weight. */
+/** Scripted sites, whose updates add a constant to every weight. */
 class RoundCoordinatorTest implements TrainerRoundLog {
 
     private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
@@ -41,6 +43,7 @@ class RoundCoordinatorTest implements TrainerRoundLog {
             1));
     private static final SiteId A = new SiteId("a");
     private static final SiteId B = new SiteId("b");
+    private static final SiteId C = new SiteId("c");
     private static final Duration DEADLINE = Duration.ofHours(1);
     private static final double UNIT = 1e-3;
 
@@ -61,11 +64,34 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     }
 
     @Test
-    void aSiteWithoutWeightsDoesNotEndTheRoundsForALateOne() {
+    void aRunWithoutSendersGoesStraightToTheFinalRound() {
+        reply(A, RoundReply.empty(0, 0));
+        reply(B, RoundReply.empty(0, 0));
+
+        assertThat(coordinator.network()).isEqualTo(new RoundNetwork(3, 0, false, 0, synthetic));
+        assertThat(coordinator.awaited()).containsExactly(A, B);
+    }
+
+    @Test
+    void anAbsentSiteCostsARunWithoutSendersOneDeadline() {
         reply(A, RoundReply.empty(0, 0));
         passDeadline();
+        restart();
+        coordinator.pollOnce();
 
+        assertThat(coordinator.awaited()).containsExactly(A);
+        keepFinalModel(A);
+        assertThat(coordinator.isDone()).isTrue();
+    }
+
+    @Test
+    void aSiteWithoutWeightsDoesNotEndTheRoundsForALateSender() {
+        reply(A, RoundReply.empty(0, 0));
+        reply(B, offer());
         reply(A, RoundReply.empty(1, 0));
+        passDeadline();
+
+        reply(A, RoundReply.empty(2, 0));
 
         assertThat(coordinator.awaited()).containsExactly(B);
     }
@@ -82,34 +108,85 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     }
 
     @Test
-    void shortensAChangeToTwiceTheMedian() {
+    void neitherOfTwoSendersSetsTheLimitForTheOther() {
         validate(0.8);
         update(A, 10, 1);
         update(B, 10, 9);
 
-        assertThat(change()).isCloseTo(1.5, within(0.01));
+        assertThat(change()).isCloseTo(5, within(0.01));
+        assertThat(warnings).isEmpty();
     }
 
     @Test
-    void averagesByPatientsAndCountsARepeatedReplyOnceThroughARestart() {
+    void clipsALongChangeAmongThreeAndReportsIt() {
+        members.put(C, 30);
+        validate(0.8);
+        update(A, 10, 3);
+        update(B, 10, 4);
+        update(C, 10, -9);
+
+        // (3 + 4 - 1.25 · 4) / 3
+        assertThat(change()).isCloseTo(0.667, within(0.01));
+        assertThat(warnings).singleElement().asString().contains("site c in round 1", "clipped");
+    }
+
+    @Test
+    void unchangedWeightsAreLeftOut() {
+        validate(0.8);
+        update(A, 10, 0);
+        update(B, 10, 4);
+
+        assertThat(change()).isCloseTo(4, within(0.01));
+        assertThat(coordinator.network().updates()).isEqualTo(1);
+        assertThat(warnings).singleElement().asString().contains("site a in round 1", "unchanged");
+    }
+
+    @Test
+    void aNetworkThatNoSiteHasChangedIsNotCalledFineTuned() {
+        validate(0.8);
+        for (int round = 1; round <= 2; round++) {
+            update(A, 10, 0);
+            update(B, 10, 0);
+        }
+
+        assertThat(coordinator.network()).isEqualTo(new RoundNetwork(3, 0, false, 0, synthetic));
+    }
+
+    @Test
+    void countsARepeatedReplyOnceThroughARestart() {
         validate(0.8);
         update(A, 10, 4);
         update(A, 10, -4);
         restart();
-        update(B, 30, 8);
+        update(B, 10, 8);
 
-        // (10 · 4 + 30 · 8) / 40
-        assertThat(change()).isCloseTo(7, within(0.01));
+        assertThat(change()).isCloseTo(6, within(0.01));
         assertThat(coordinator.result().sentUpdates()).isEqualTo(Map.of("a", 1, "b", 1));
     }
 
-    @Test
-    void aSiteCountsWithNoMorePatientsThanImages() {
+    @ParameterizedTest
+    @CsvSource({"2, 0.5", "3, 0.3333", "5, 0.3333", "10, 0.2"})
+    void theLargestClaimOfPatientsGetsABoundedShare(int sites, double share) {
+        members.put(A, 2000);
+        IntStream.range(2, sites).forEach(i -> members.put(new SiteId("site" + i), 30));
         validate(0.8);
-        update(A, 30, 4);
-        update(B, Integer.MAX_VALUE, 8);
+        members().keySet().forEach(site -> update(site, site.equals(A) ? 2000 : 20, site.equals(A) ? -4 : 4));
 
-        assertThat(change()).isCloseTo(6, within(0.01));
+        assertThat(change()).isCloseTo(4 * (1 - share) - 4 * share, within(0.01));
+    }
+
+    @Test
+    void belowTheBoundASiteCountsWithItsPatientsButNoMoreThanItsImages() {
+        var fourth = new SiteId("d");
+        members.putAll(Map.of(C, 30, fourth, 30));
+        validate(0.8);
+        update(A, 20, 4);
+        update(B, 25, 4);
+        update(C, 25, 4);
+        update(fourth, Integer.MAX_VALUE, -4);
+
+        // (70 · 4 - 30 · 4) / 100
+        assertThat(change()).isCloseTo(1.6, within(0.01));
     }
 
     @ParameterizedTest
@@ -135,20 +212,13 @@ class RoundCoordinatorTest implements TrainerRoundLog {
 
     @Test
     void anAbsentSiteCostsOneDeadline() {
-        reply(A, RoundReply.empty(0, 0));
+        reply(A, offer());
         assertThat(coordinator.awaited()).containsExactly(B);
 
         passDeadline();
         update(A, 10, 4);
         update(A, 10, 1);
-        reply(
-                A,
-                new RoundReply(
-                        3,
-                        0,
-                        Optional.empty(),
-                        Optional.empty(),
-                        coordinator.network().checksum()));
+        keepFinalModel(A);
 
         assertThat(coordinator.isDone()).isTrue();
         assertThat(change()).isCloseTo(5, within(0.01));
@@ -157,7 +227,7 @@ class RoundCoordinatorTest implements TrainerRoundLog {
 
     @Test
     void aSiteThatHasCaughtUpIsAwaitedAgain() {
-        reply(A, RoundReply.empty(0, 0));
+        reply(A, offer());
         passDeadline();
         reply(B, RoundReply.empty(0, 0));
         update(A, 10, 4);
@@ -186,7 +256,7 @@ class RoundCoordinatorTest implements TrainerRoundLog {
         delivered = 0;
         assertThat(RoundCoordinator.validationIn(this, 0).isValidated()).isTrue();
         delivered = 0;
-        assertThat(RoundCoordinator.validationIn(this, 1)).isEqualTo(DatasetValidation.NONE);
+        assertThat(RoundCoordinator.validationIn(this, 1).scores()).isEmpty();
     }
 
     private void passDeadline() {
@@ -195,11 +265,19 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     }
 
     private void validate(double dice) {
-        List.of(A, B)
-                .forEach(site -> reply(
-                        site,
-                        new RoundReply(
-                                0, 0, Optional.of(new SiteScore(dice, 0.8, false, List.of())), Optional.empty())));
+        var score = new SiteScore(dice, 0.8, false, List.of());
+        for (SiteId site : members.keySet()) {
+            reply(site, new RoundReply(0, 0, Optional.of(score), Optional.empty()).withSendsWeights(true));
+        }
+    }
+
+    private static RoundReply offer() {
+        return RoundReply.empty(0, 0).withSendsWeights(true);
+    }
+
+    private void keepFinalModel(SiteId site) {
+        long checksum = coordinator.network().checksum();
+        reply(site, new RoundReply(3, 0, Optional.empty(), Optional.empty(), checksum, false));
     }
 
     private void update(SiteId site, int patients, double change) {

@@ -55,7 +55,7 @@ public final class ReplyOutbox {
             RoundReply reply = store.latest(Saved.class)
                     .filter(saved -> saved.state().round() == lastRound())
                     .map(saved -> restore(saved, sendsWeights))
-                    .orElse(RoundReply.empty(lastRound(), 0));
+                    .orElse(RoundReply.empty(lastRound(), 0).withSendsWeights(sendsWeights));
             log.send(reply, ledger::requireConsent);
         }
     }
@@ -71,7 +71,8 @@ public final class ReplyOutbox {
                         ? Optional.of(
                                 new RoundReply.Update(saved.patients(), FloatTensor.adopt(weights, weights.length)))
                         : Optional.empty(),
-                saved.keptModel());
+                saved.keptModel(),
+                sendsWeights);
     }
 
     /** The site's audit log, which outlasts the run's other state. */

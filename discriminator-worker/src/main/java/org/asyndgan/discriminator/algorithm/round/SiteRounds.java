@@ -8,6 +8,7 @@ import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.protocol.port.SiteRoundLog;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.unet.FineTuning;
@@ -126,15 +127,16 @@ public final class SiteRounds implements AutoCloseable {
     private void workOn(RoundNetwork network) {
         int round = network.round();
         if (round == RoundNetwork.VALIDATION) {
-            replies.send(new RoundReply(round, network.revision(), models.validate(network), Optional.empty()));
+            send(new RoundReply(round, network.revision(), models.validate(network), Optional.empty()));
         } else if (round == run.finalRound()) {
+            Optional<SiteScore> score = models.keepFinal(network);
             replies.send(new RoundReply(
-                    round, network.revision(), models.keepFinal(network), Optional.empty(), network.checksum()));
+                    round, network.revision(), score, Optional.empty(), network.checksum(), tuning.isPresent()));
         } else if (tuning.isEmpty()) {
-            replies.send(RoundReply.empty(round, network.revision()));
+            send(RoundReply.empty(round, network.revision()));
         } else if (replies.lastRound() < round - 1) {
             // Tells the trainer to wait for this site again, and closes the skipped rounds for good.
-            replies.send(RoundReply.empty(round - 1, network.revision()));
+            send(RoundReply.empty(round - 1, network.revision()));
         } else {
             fineTune(tuning.get(), network);
         }
@@ -152,8 +154,12 @@ public final class SiteRounds implements AutoCloseable {
         } else {
             tuningSnapshots.save(uNet.steps(), uNet.snapshot());
             var update = new RoundReply.Update(data.patients(), uNet.weights());
-            replies.send(new RoundReply(network.round(), network.revision(), Optional.empty(), Optional.of(update)));
+            send(new RoundReply(network.round(), network.revision(), Optional.empty(), Optional.of(update)));
         }
+    }
+
+    private void send(RoundReply reply) {
+        replies.send(reply.withSendsWeights(tuning.isPresent()));
     }
 
     /** Tells the trainer not to wait for this site any more, unless it is done. That says nothing about its data, so it needs no consent. */
@@ -173,9 +179,14 @@ public final class SiteRounds implements AutoCloseable {
         if (own.isPresent()) {
             return "training its own U-Net";
         }
-        return pending()
-                .map(network -> RoundNetwork.describe(network.round(), run))
-                .orElse("waiting for the trainer");
+        return pending().map(network -> describe(network.round())).orElse("waiting for the trainer");
+    }
+
+    private String describe(int round) {
+        boolean isSkipped = tuning.isEmpty() && round != RoundNetwork.VALIDATION && round != run.finalRound();
+        return isSkipped
+                ? "skipping round " + round + " of " + run.segmentation().rounds() + ", because it sends no weights"
+                : RoundNetwork.describe(round, run);
     }
 
     @Override

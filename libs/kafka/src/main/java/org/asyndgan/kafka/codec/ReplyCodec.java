@@ -21,7 +21,8 @@ record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage
                 reply.score().map(this::encodeScore).orElse(null),
                 reply.update()
                         .map(update -> new UpdateField(update.patients(), weights.encode(update.weights())))
-                        .orElse(null));
+                        .orElse(null),
+                reply.sendsWeights());
     }
 
     @Override
@@ -33,7 +34,8 @@ record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage
                 Optional.ofNullable(message.getUpdate())
                         .map(update ->
                                 new RoundReply.Update(update.getPatients(), weights.decode(update.getWeights()))),
-                message.getKeptModel());
+                message.getKeptModel(),
+                message.getSendsWeights());
     }
 
     private SiteScoreField encodeScore(SiteScore score) {

@@ -129,7 +129,8 @@ class RoundTripIT {
                                 flag,
                                 List.of(topics.run().classTable().name(2)))),
                         Optional.of(new RoundReply.Update(9, weights)),
-                        7));
+                        7,
+                        flag));
     }
 
     @Property(tries = 100)

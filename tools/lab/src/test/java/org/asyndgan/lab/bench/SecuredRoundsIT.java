@@ -84,7 +84,7 @@ class SecuredRoundsIT {
             assertThat(replies(NORTH)).allMatch(reply -> reply.update().isEmpty());
             assertThat(replies(NORTH).get(0).score()).isPresent();
             FloatTensor ofEast = lastUpdate(EAST).weights();
-            FloatTensor mean = FederatedAverage.of(List.of(lastUpdate(EAST), lastUpdate(WEST)));
+            FloatTensor mean = FederatedAverage.withBoundedShares(List.of(lastUpdate(EAST), lastUpdate(WEST)));
             for (SiteId site : SITES) {
                 assertThat(model(ModelFiles.ofSite(root.resolve("state"), "run", site.slug())))
                         .isEqualTo(mean);
