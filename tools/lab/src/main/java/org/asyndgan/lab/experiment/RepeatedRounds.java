@@ -70,11 +70,7 @@ final class RepeatedRounds {
         }
         earlier.discard();
         RunFolder folder = RunFolder.create(source.path(), name);
-        RunSettings run = source.run().with(SHORT_GENERATOR);
-        if (!run.hasRounds()) {
-            run = run.with(
-                    "segmentation.rounds", RunSettings.DEFAULT.segmentation().rounds());
-        }
+        RunSettings run = withRounds(source.run().with(SHORT_GENERATOR));
         var local = new LocalSettings(
                 source.data().toString(),
                 source.local().labelMap(),
@@ -92,6 +88,15 @@ final class RepeatedRounds {
             await(workers, WorkerCommands.SEGMENTER, stop);
         }
         return folder;
+    }
+
+    /** Gives a run without rounds the default number. */
+    static RunSettings withRounds(RunSettings run) {
+        return run.hasRounds()
+                ? run
+                : run.with(
+                        "segmentation.rounds",
+                        RunSettings.DEFAULT.segmentation().rounds());
     }
 
     private static void await(ManagedWorkers workers, String role, StopSignal stop) {

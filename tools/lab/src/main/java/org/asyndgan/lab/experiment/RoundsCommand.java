@@ -57,6 +57,12 @@ public final class RoundsCommand implements Runnable {
             description = "Also trains a U-Net on the synthetic images with the final model's labels.")
     private boolean relabels;
 
+    @Option(
+            names = "--hostile",
+            description =
+                    "Instead repeats the rounds in this process, with each site in turn hostile beside two honest ones.")
+    private boolean isHostile;
+
     @Override
     public void run() {
         LogFile.anywhere();
@@ -74,6 +80,12 @@ public final class RoundsCommand implements Runnable {
             result.results().forEach(screen::note);
 
             LocalData data = LocalData.of(folder);
+            if (isHostile) {
+                FloatTensor synthetic = weightsIn(trainer.resolve(ModelFiles.NETWORK), run);
+                var trial = new HostileTrial(RepeatedRounds.withRounds(run), data, synthetic, result);
+                screen.result(trial.table(screen).markdown().lines().toList());
+                return;
+            }
             List<UNetScore> scores = withAlternatives(trainer, folder, data, screen);
             screen.result(Utility.of(scores).tables().get(0).markdown().lines().toList());
             screen.result(
@@ -139,8 +151,7 @@ public final class RoundsCommand implements Runnable {
     }
 
     private static List<TrainingSample> relabelled(RunSettings run, List<TrainingSample> samples, Path trainer) {
-        try (var model = SegmentationTraining.finished(
-                run, SegmentationTraining.weightsIn(NetworkFile.read(RunFolder.findModel(trainer)), run), samples)) {
+        try (var model = SegmentationTraining.finished(run, weightsIn(RunFolder.findModel(trainer), run), samples)) {
             List<PackedLabels> labels = samples.stream()
                     .map(sample -> PackedLabels.of(
                             model.predict(List.of(sample.image())).get(0)))
@@ -149,6 +160,12 @@ public final class RoundsCommand implements Runnable {
                     samples.size(),
                     i -> new TrainingSample(
                             samples.get(i).image(), labels.get(i).unpack()));
+        }
+    }
+
+    private static FloatTensor weightsIn(Path file, RunSettings run) {
+        try {
+            return SegmentationTraining.weightsIn(NetworkFile.read(file), run);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
