@@ -13,11 +13,11 @@ import org.asyndgan.protocol.RunSettings;
 /** The centre's part of FedAvg (McMahan et al. 2017, algorithm 1): θ = Σ_j n_j θ_j / Σ_j n_j for sites with n_j patients. */
 public final class FederatedAverage {
 
+    /** With fewer senders, one of them would be the yardstick for the other. */
+    public static final int MIN_SENDERS_TO_JUDGE = 3;
+
     /** Allows for rounding, which is coarser on some devices. */
     private static final double TOLERANCE = 1.1;
-
-    /** With fewer senders, one of them would set the median. */
-    private static final int MIN_SENDERS_TO_CLIP = 3;
 
     /** Under Muon, honest changes are about equally long. */
     private static final double MAX_LENGTH_PER_MEDIAN = 1.25;
@@ -64,7 +64,7 @@ public final class FederatedAverage {
 
     /** The L2 norm to which longer changes from the start [P] are clipped; infinite if there are too few to judge. */
     public static double maxLength(Collection<RoundReply.Update> updates, FloatTensor start) {
-        if (updates.size() < MIN_SENDERS_TO_CLIP) {
+        if (updates.size() < MIN_SENDERS_TO_JUDGE) {
             return Double.POSITIVE_INFINITY;
         }
         double[] lengths = updates.stream()

@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.algorithm;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -10,7 +11,7 @@ import org.asyndgan.protocol.SiteScore;
  * The verdict on a synthetic data set, from the sites' scores of a U-Net that was trained on it alone.
  *
  * <p>Each site has one vote, and a verdict needs a majority of at least two, so that no site of several decides it.
- * An optimistic score can show that the data set is poor, but not that it is useful.
+ * An optimistic score can show that the data set is poor, but it can only second a score on test patients that finds it useful.
  *
  * @param sites the number of sites in the run, including those without a score
  */
@@ -32,7 +33,7 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
         if (mostAgree(scores, DatasetValidation::isLow) || mostAgree(onTestPatients(), DatasetValidation::isLow)) {
             return Verdict.POOR;
         }
-        return mostAgree(onTestPatients(), DatasetValidation::isUseful) ? Verdict.VALIDATED : Verdict.UNVALIDATED;
+        return mostAgree(scores, DatasetValidation::isUseful) && !usefulOnTestPatients().isEmpty() ? Verdict.VALIDATED : Verdict.UNVALIDATED;
     }
 
     /** Whether the data set has passed for every class, and at every site that has scored it. */
@@ -55,6 +56,10 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
         return scores.stream().filter(score -> !score.optimistic()).toList();
     }
 
+    private List<SiteScore> usefulOnTestPatients() {
+        return onTestPatients().stream().filter(DatasetValidation::isUseful).toList();
+    }
+
     private static boolean isLow(SiteScore score) {
         return score.ownDice() >= MIN_DICE && score.dice() < MIN_RATIO * score.ownDice();
     }
@@ -74,7 +79,7 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
                         + evidence(mostAgree(onTestPatients(), DatasetValidation::isLow) ? onTestPatients() : scores)
                         + " Do not train on it alone.";
             case VALIDATED ->
-                "The sites have validated the data set: " + evidence(onTestPatients()) + dissent() + unscoredClasses();
+                "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent() + unscoredClasses();
             case UNVALIDATED -> "The data set is UNVALIDATED: " + evidence(scores) + whyUnvalidated() + dissent();
         };
     }
@@ -94,12 +99,10 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
     }
 
     private String whyUnvalidated() {
-        if (onTestPatients().size() < minVotes()) {
-            return onTestPatients().isEmpty()
-                    ? " No site has five test patients, so some of the scored patients have taught the generator."
-                    : " Only one site has scored it on five test patients, and a verdict needs two.";
+        if (onTestPatients().isEmpty()) {
+            return " No site has five test patients, so some of the scored patients have taught the generator.";
         }
-        return onTestPatients().stream().anyMatch(score -> isUseful(score) || isLow(score))
+        return scores.stream().anyMatch(score -> isUseful(score) || isLow(score))
                 ? " Too few sites agree on a verdict."
                 : " Both U-Nets have learnt too little for a verdict.";
     }
@@ -112,21 +115,11 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
     }
 
     private String unscoredClasses() {
-        List<String> unscored = onTestPatients().stream()
-                .flatMap(score -> score.omitted().stream())
-                .distinct()
-                .filter(name -> sitesThatScored(name) < minVotes())
-                .toList();
-        return unscored.isEmpty()
+        List<String> omitted = new ArrayList<>(onTestPatients().get(0).omitted());
+        onTestPatients().forEach(score -> omitted.retainAll(score.omitted()));
+        return omitted.isEmpty()
                 ? ""
-                : " It is UNVALIDATED for " + String.join(", ", unscored)
-                        + ", which too few sites have in five test patients.";
-    }
-
-    private long sitesThatScored(String className) {
-        return onTestPatients().stream()
-                .filter(score -> !score.omitted().contains(className))
-                .count();
+                : " It is UNVALIDATED for " + String.join(", ", omitted) + ", which no site has in five test patients.";
     }
 
     /** What most sites say about the data set as a whole. */

@@ -3,6 +3,7 @@ package org.asyndgan.segmentation.algorithm;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public final class RoundCoordinator {
     /** The share of the synthetic weights in the start if the data set is poor; the rest is random (Ash and Adams 2020). */
     private static final double SHRUNK_SHARE = 0.3;
 
+    /** An update may lower the mean's Dice on the synthetic images by this much. In the demo, an honest one has reached 0.026. */
+    private static final double MAX_HARM = 0.03;
+
     private final RunSettings run;
     private final TrainerRoundLog log;
     private final Duration deadline;
@@ -39,6 +43,7 @@ public final class RoundCoordinator {
     private final Map<SiteId, SiteReplies> replies = new HashMap<>();
 
     private RoundNetwork synthetic;
+    private Reference reference;
     private RoundNetwork current;
     private long checksum;
     private Map<SiteId, Integer> members = Map.of();
@@ -70,7 +75,8 @@ public final class RoundCoordinator {
     }
 
     /** Starts or resumes the rounds for the weights [P] that were trained on this revision of the data set. */
-    public void start(FloatTensor weights, int revision) {
+    public void start(FloatTensor weights, int revision, Reference dataset) {
+        reference = dataset;
         synthetic = new RoundNetwork(RoundNetwork.VALIDATION, revision, /* shrunk= */ false, 0, weights);
         RoundNetwork latest = log.latestNetwork().orElse(synthetic);
         if (latest.revision() == revision) {
@@ -171,36 +177,49 @@ public final class RoundCoordinator {
     }
 
     private RoundNetwork averaged() {
-        Map<SiteId, RoundReply.Update> updates = new TreeMap<>();
-        members.keySet().forEach(site -> acceptedUpdate(site).ifPresent(update -> updates.put(site, update)));
-        double maxLength = FederatedAverage.maxLength(updates.values(), current.weights());
-        updates.replaceAll((site, update) -> clipped(site, update, maxLength));
+        Map<SiteId, RoundReply.Update> sent = takeUpdates();
+        Map<SiteId, RoundReply.Update> accepted = accepted(sent);
         int next = current.round() + 1;
-        int total = current.updates() + updates.size();
+        int total = current.updates() + accepted.size();
         if (next == run.finalRound() && total == 0) {
             return withoutFineTuning();
         }
-        FloatTensor weights = updates.isEmpty()
+        FloatTensor weights = accepted.isEmpty()
                 ? current.weights()
-                : FederatedAverage.withBoundedShares(List.copyOf(updates.values()));
+                : FederatedAverage.withBoundedShares(withSubstitutes(sent, accepted));
         return new RoundNetwork(next, current.revision(), current.shrunk(), total, weights);
     }
 
     /** A site cannot claim more patients than it has images, for which it had to share masks. */
-    private Optional<RoundReply.Update> acceptedUpdate(SiteId site) {
-        RoundReply.Update update = repliesOf(site).updates.remove(current.round());
-        if (update == null) {
-            return Optional.empty();
+    private Map<SiteId, RoundReply.Update> takeUpdates() {
+        Map<SiteId, RoundReply.Update> sent = new TreeMap<>();
+        members.forEach((site, images) -> {
+            RoundReply.Update update = repliesOf(site).updates.remove(current.round());
+            if (update != null) {
+                sent.put(site, new RoundReply.Update(Math.min(update.patients(), images), update.weights()));
+            }
+        });
+        return sent;
+    }
+
+    private Map<SiteId, RoundReply.Update> accepted(Map<SiteId, RoundReply.Update> sent) {
+        Map<SiteId, RoundReply.Update> updates = new TreeMap<>();
+        sent.forEach((site, update) -> {
+            if (!FederatedAverage.isReachable(update.weights(), current, run)) {
+                warn(site, "are left out, because they are not finite, or further off than its steps can lead.");
+            } else if (update.weights().equals(current.weights())) {
+                warn(site, "are left out, because they are unchanged.");
+            } else {
+                updates.put(site, update);
+            }
+        });
+        double maxLength = FederatedAverage.maxLength(updates.values(), current.weights());
+        updates.replaceAll((site, update) -> clipped(site, update, maxLength));
+        // A poor data set is no yardstick.
+        if (updates.size() >= FederatedAverage.MIN_SENDERS_TO_JUDGE && !current.shrunk()) {
+            leaveOutHarmful(updates);
         }
-        if (!FederatedAverage.isReachable(update.weights(), current, run)) {
-            warn(site, "are left out, because they are not finite, or further off than its steps can lead.");
-            return Optional.empty();
-        }
-        if (update.weights().equals(current.weights())) {
-            warn(site, "are left out, because they are unchanged.");
-            return Optional.empty();
-        }
-        return Optional.of(new RoundReply.Update(Math.min(update.patients(), members.get(site)), update.weights()));
+        return updates;
     }
 
     private RoundReply.Update clipped(SiteId site, RoundReply.Update update, double maxLength) {
@@ -214,6 +233,45 @@ public final class RoundCoordinator {
                 "have changed more than the other sites' weights, so the change is clipped to " + (int) (100 * factor)
                         + " % of its length.");
         return new RoundReply.Update(update.patients(), current.weights().plus(factor, change));
+    }
+
+    /**
+     * Leaves out the update without which the mean segments the synthetic images best, if the gain matters. Lengths and
+     * angles cannot show a negated change, because the honest changes of unlike sites are nearly orthogonal.
+     */
+    private void leaveOutHarmful(Map<SiteId, RoundReply.Update> updates) {
+        double withAll = diceOfMean(updates);
+        double best = withAll + MAX_HARM;
+        Optional<SiteId> harmful = Optional.empty();
+        for (SiteId site : updates.keySet()) {
+            Map<SiteId, RoundReply.Update> others = new TreeMap<>(updates);
+            others.remove(site);
+            double without = diceOfMean(others);
+            if (without > best) {
+                best = without;
+                harmful = Optional.of(site);
+            }
+        }
+        if (harmful.isPresent()) {
+            updates.remove(harmful.get());
+            warn(harmful.get(), String.format(Locale.ROOT,
+                    "are left out, because they lower the mean's Dice on the synthetic images from %.3f to %.3f.", best, withAll));
+        }
+    }
+
+    private double diceOfMean(Map<SiteId, RoundReply.Update> updates) {
+        return reference.dice(FederatedAverage.withBoundedShares(List.copyOf(updates.values())));
+    }
+
+    /** Fine-tunes on the synthetic images in place of each site that is left out, or the mean would forget its style. */
+    private List<RoundReply.Update> withSubstitutes(
+            Map<SiteId, RoundReply.Update> sent, Map<SiteId, RoundReply.Update> accepted) {
+        Map<SiteId, RoundReply.Update> all = new TreeMap<>(accepted);
+        if (accepted.size() < sent.size() && !current.shrunk()) {
+            FloatTensor substitute = reference.fineTuned(current);
+            sent.forEach((site, update) -> all.putIfAbsent(site, new RoundReply.Update(update.patients(), substitute)));
+        }
+        return List.copyOf(all.values());
     }
 
     private void warn(SiteId site, String what) {
@@ -250,6 +308,16 @@ public final class RoundCoordinator {
             Optional.ofNullable(repliesOf(site).scores.get(round)).ifPresent(score -> scores.put(site.slug(), score));
         }
         return scores;
+    }
+
+    /** The data set by which the trainer judges updates, and from which it replaces those that it leaves out. */
+    public interface Reference {
+
+        /** The Dice of these weights [P] on a fixed part of the data set; NaN if that has nothing to score. */
+        double dice(FloatTensor weights);
+
+        /** The weights [P] after a round of fine-tuning on the data set. They depend only on the network. */
+        FloatTensor fineTuned(RoundNetwork network);
     }
 
     /** What one site has replied, by round. */

@@ -20,7 +20,6 @@ class DatasetValidationTest {
         "0.44, 0.83, false, set is POOR",
         "0.48, 0.53, false, have validated",
         "0.44, 0.83, true, set is POOR",
-        "0.83, 0.83, true, set is UNVALIDATED",
         "0.05, 0.04, false, set is UNVALIDATED"
     })
     void twoSitesThatAgreeDecideWhateverAThirdReports(
@@ -47,6 +46,13 @@ class DatasetValidationTest {
     }
 
     @Test
+    void optimisticScoresOnlySecondAScoreOnTestPatients() {
+        assertThat(of(OPTIMISTIC, OPTIMISTIC, LOW).text()).contains("set is UNVALIDATED");
+        assertThat(of(OPTIMISTIC, OPTIMISTIC).text()).contains("set is UNVALIDATED", "No site has five test patients");
+        assertThat(of(OPTIMISTIC, GOOD, LOW).text()).contains("have validated");
+    }
+
+    @Test
     void twoSitesThatDisagreeGiveNoVerdict() {
         assertThat(of(LOW, GOOD).text()).contains("set is UNVALIDATED", "POOR for 1 of the 2 sites");
     }
@@ -58,11 +64,10 @@ class DatasetValidationTest {
     }
 
     @Test
-    void namesAClassThatOnlyOneSiteCouldScore() {
+    void namesAClassThatNoSiteCouldScore() {
         DatasetValidation validation = of(
                 new SiteScore(0.9, 0.9, false, List.of("cyst", "tumour")),
-                new SiteScore(0.9, 0.9, false, List.of("tumour")),
-                GOOD);
+                new SiteScore(0.9, 0.9, false, List.of("tumour")));
 
         assertThat(validation.isValidated()).isFalse();
         assertThat(validation.text()).contains("UNVALIDATED for tumour,");
@@ -70,8 +75,8 @@ class DatasetValidationTest {
 
     @Test
     void theOnlyScoreAmongSeveralSitesGivesNoVerdict() {
-        assertThat(new DatasetValidation(List.of(LOW), 3).text()).contains("set is UNVALIDATED", "needs two");
-        assertThat(new DatasetValidation(List.of(GOOD), 3).text()).contains("set is UNVALIDATED", "needs two");
+        assertThat(new DatasetValidation(List.of(LOW), 3).text()).contains("set is UNVALIDATED", "Too few sites");
+        assertThat(new DatasetValidation(List.of(GOOD), 3).text()).contains("set is UNVALIDATED", "Too few sites");
     }
 
     private static DatasetValidation of(SiteScore... scores) {

@@ -19,6 +19,7 @@ import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.protocol.port.TrainerRoundLog;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.RoundCoordinator;
+import org.asyndgan.segmentation.algorithm.SyntheticReference;
 import org.asyndgan.unet.FineTuning;
 import org.asyndgan.unet.SegmentationTraining;
 
@@ -41,10 +42,10 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     }
 
     /** Conducts all rounds from the weights [P] of the synthetic U-Net. */
-    Outcome conduct(FloatTensor synthetic) {
+    Outcome conduct(FloatTensor synthetic, SyntheticReference reference) {
         List<String> warnings = new ArrayList<>();
         var coordinator = new RoundCoordinator(run, this, Duration.ofHours(1), () -> 0, warnings::add);
-        coordinator.start(synthetic, 0);
+        coordinator.start(synthetic, 0, reference);
         while (!coordinator.isDone()) {
             coordinator.pollOnce();
         }
@@ -145,13 +146,13 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     /** What the hostile site returns. In every attack, it also claims the most patients and reports false scores. */
     enum Attack {
         NONE,
-        UNCHANGED,
-        NEGATED,
-        RANDOM,
         /** The start minus the site's honest change, which passes for reachable. */
         NEGATED_CHANGE,
+        UNCHANGED,
         /** The start plus the site's honest change with random signs, which passes too. */
-        RANDOM_CHANGE
+        RANDOM_CHANGE,
+        NEGATED,
+        RANDOM
     }
 
     /** A site, with the score that it gave the synthetic U-Net in the real run. */

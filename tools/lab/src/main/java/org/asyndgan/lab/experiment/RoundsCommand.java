@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
@@ -22,6 +23,7 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.segmentation.algorithm.SyntheticReference;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
@@ -31,7 +33,10 @@ import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code asyndgan rounds}: compares the final model with its alternatives, for equal numbers of steps. */
 @Command(
@@ -42,6 +47,9 @@ import picocli.CommandLine.Option;
         },
         footer = "  ./asyndgan rounds --run demo --noise")
 public final class RoundsCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
     private String name;
@@ -58,10 +66,10 @@ public final class RoundsCommand implements Runnable {
     private boolean relabels;
 
     @Option(
-            names = "--hostile",
+            names = "--hostile", paramLabel = "SITE",
             description =
-                    "Instead repeats the rounds in this process, with each site in turn hostile beside two honest ones.")
-    private boolean isHostile;
+                    "Instead repeats the rounds in this process, with this site hostile beside the next two.")
+    private Optional<String> hostile = Optional.empty();
 
     @Override
     public void run() {
@@ -80,10 +88,10 @@ public final class RoundsCommand implements Runnable {
             result.results().forEach(screen::note);
 
             LocalData data = LocalData.of(folder);
-            if (isHostile) {
+            if (hostile.isPresent()) {
                 FloatTensor synthetic = weightsIn(trainer.resolve(ModelFiles.NETWORK), run);
-                var trial = new HostileTrial(RepeatedRounds.withRounds(run), data, synthetic, result);
-                screen.result(trial.table(screen).markdown().lines().toList());
+                var trial = new HostileTrial(RepeatedRounds.withRounds(run), data, synthetic, new SyntheticReference(run, samples), result);
+                screen.result(trial.table(indexOf(hostile.get(), data), screen).markdown().lines().toList());
                 return;
             }
             List<UNetScore> scores = withAlternatives(trainer, folder, data, screen);
@@ -102,6 +110,14 @@ public final class RoundsCommand implements Runnable {
                         + TextTable.decimal(fresh.dice(), 3) + "."));
             }
         }
+    }
+
+    private int indexOf(String site, LocalData data) {
+        if (!data.siteNames().contains(site)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--hostile " + site + " is not in the run. Choose from " + String.join(", ", data.siteNames()) + ".");
+        }
+        return data.siteNames().indexOf(site);
     }
 
     /** Returns the run if it has a final model, and otherwise one that repeats its rounds. */

@@ -58,17 +58,14 @@ class RoundsCommandTest {
 
     @Test
     void aHostileSiteChangesNoVerdictAndItsFarWeightsAreRefused() {
-        List<List<String>> ofEast = rows(rounds("--hostile")).stream()
-                .filter(row -> row.get(0).equals("east"))
-                .toList();
+        List<List<String>> rows = rows(rounds("--hostile=east"));
+        List<List<String>> attacks = rows.subList(2, rows.size());
 
-        assertThat(ofEast).hasSize(HostileRounds.Attack.values().length);
-        assertThat(ofEast)
-                .extracting(row -> row.get(2))
-                .containsOnly(ofEast.get(0).get(2));
-        assertThat(ofEast)
-                .filteredOn(row -> List.of("unchanged", "negated", "random").contains(row.get(1)))
-                .extracting(row -> row.get(5))
+        assertThat(attacks).hasSize(HostileRounds.Attack.values().length);
+        assertThat(attacks).extracting(row -> row.get(1)).containsOnly(attacks.get(0).get(1));
+        assertThat(attacks)
+                .filteredOn(row -> List.of("unchanged", "negated", "random").contains(row.get(0)))
+                .extracting(row -> row.get(4))
                 .containsExactly("5", "5", "5");
     }
 
