@@ -33,7 +33,10 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
         if (mostAgree(scores, DatasetValidation::isLow) || mostAgree(onTestPatients(), DatasetValidation::isLow)) {
             return Verdict.POOR;
         }
-        return mostAgree(scores, DatasetValidation::isUseful) && !usefulOnTestPatients().isEmpty() ? Verdict.VALIDATED : Verdict.UNVALIDATED;
+        return mostAgree(scores, DatasetValidation::isUseful)
+                        && !usefulOnTestPatients().isEmpty()
+                ? Verdict.VALIDATED
+                : Verdict.UNVALIDATED;
     }
 
     /** Whether the data set has passed for every class, and at every site that has scored it. */
@@ -79,7 +82,8 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
                         + evidence(mostAgree(onTestPatients(), DatasetValidation::isLow) ? onTestPatients() : scores)
                         + " Do not train on it alone.";
             case VALIDATED ->
-                "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent() + unscoredClasses();
+                "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent()
+                        + unscoredClasses();
             case UNVALIDATED -> "The data set is UNVALIDATED: " + evidence(scores) + whyUnvalidated() + dissent();
         };
     }

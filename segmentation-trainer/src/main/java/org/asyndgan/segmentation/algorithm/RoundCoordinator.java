@@ -254,8 +254,13 @@ public final class RoundCoordinator {
         }
         if (harmful.isPresent()) {
             updates.remove(harmful.get());
-            warn(harmful.get(), String.format(Locale.ROOT,
-                    "are left out, because they lower the mean's Dice on the synthetic images from %.3f to %.3f.", best, withAll));
+            warn(
+                    harmful.get(),
+                    String.format(
+                            Locale.ROOT,
+                            "are left out, because they lower the mean's Dice on the synthetic images from %.3f to %.3f.",
+                            best,
+                            withAll));
         }
     }
 

@@ -217,7 +217,11 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                     Duration.ofMinutes(properties.roundMinutes()),
                     System::nanoTime,
                     telemetry::roundWarning));
-            rounds.get().start(training.weights(), received.first().origin().revision(), new SyntheticReference(run, synthetic));
+            rounds.get()
+                    .start(
+                            training.weights(),
+                            received.first().origin().revision(),
+                            new SyntheticReference(run, synthetic));
         }
     }
 

@@ -29,10 +29,12 @@ import org.asyndgan.unet.TrainingSet;
  * @param synthetic the weights of the run's synthetic U-Net, [P]
  * @param result has the sites' true scores of that U-Net
  */
-record HostileTrial(RunSettings run, LocalData data, FloatTensor synthetic, SyntheticReference reference, RoundResult result) {
+record HostileTrial(
+        RunSettings run, LocalData data, FloatTensor synthetic, SyntheticReference reference, RoundResult result) {
 
     private static final int SITES = 3;
-    private static final List<String> HEADER = List.of("attack", "verdict", "Dice at all sites", "Dice at the honest ones", "updates left out", "of them honest");
+    private static final List<String> HEADER = List.of(
+            "attack", "verdict", "Dice at all sites", "Dice at the honest ones", "updates left out", "of them honest");
 
     /** Returns a row for each attack by the site with this index. */
     TextTable table(int hostile, Screen screen) {
@@ -64,7 +66,8 @@ record HostileTrial(RunSettings run, LocalData data, FloatTensor synthetic, Synt
                 .filter(warning -> warning.contains("left out"))
                 .toList();
         long honest = leftOut.stream()
-                .filter(warning -> attack == Attack.NONE || !warning.contains("site " + sites.get(0).id() + " "))
+                .filter(warning -> attack == Attack.NONE
+                        || !warning.contains("site " + sites.get(0).id() + " "))
                 .count();
         return List.of(
                 attack.name().toLowerCase(Locale.ROOT).replace('_', ' '),

@@ -66,9 +66,9 @@ public final class RoundsCommand implements Runnable {
     private boolean relabels;
 
     @Option(
-            names = "--hostile", paramLabel = "SITE",
-            description =
-                    "Instead repeats the rounds in this process, with this site hostile beside the next two.")
+            names = "--hostile",
+            paramLabel = "SITE",
+            description = "Instead repeats the rounds in this process, with this site hostile beside the next two.")
     private Optional<String> hostile = Optional.empty();
 
     @Override
@@ -90,8 +90,12 @@ public final class RoundsCommand implements Runnable {
             LocalData data = LocalData.of(folder);
             if (hostile.isPresent()) {
                 FloatTensor synthetic = weightsIn(trainer.resolve(ModelFiles.NETWORK), run);
-                var trial = new HostileTrial(RepeatedRounds.withRounds(run), data, synthetic, new SyntheticReference(run, samples), result);
-                screen.result(trial.table(indexOf(hostile.get(), data), screen).markdown().lines().toList());
+                var trial = new HostileTrial(
+                        RepeatedRounds.withRounds(run), data, synthetic, new SyntheticReference(run, samples), result);
+                screen.result(trial.table(indexOf(hostile.get(), data), screen)
+                        .markdown()
+                        .lines()
+                        .toList());
                 return;
             }
             List<UNetScore> scores = withAlternatives(trainer, folder, data, screen);
@@ -115,7 +119,9 @@ public final class RoundsCommand implements Runnable {
     private int indexOf(String site, LocalData data) {
         if (!data.siteNames().contains(site)) {
             throw new ParameterException(
-                    spec.commandLine(), "--hostile " + site + " is not in the run. Choose from " + String.join(", ", data.siteNames()) + ".");
+                    spec.commandLine(),
+                    "--hostile " + site + " is not in the run. Choose from " + String.join(", ", data.siteNames())
+                            + ".");
         }
         return data.siteNames().indexOf(site);
     }

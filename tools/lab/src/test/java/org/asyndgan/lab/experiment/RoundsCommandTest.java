@@ -62,7 +62,9 @@ class RoundsCommandTest {
         List<List<String>> attacks = rows.subList(2, rows.size());
 
         assertThat(attacks).hasSize(HostileRounds.Attack.values().length);
-        assertThat(attacks).extracting(row -> row.get(1)).containsOnly(attacks.get(0).get(1));
+        assertThat(attacks)
+                .extracting(row -> row.get(1))
+                .containsOnly(attacks.get(0).get(1));
         assertThat(attacks)
                 .filteredOn(row -> List.of("unchanged", "negated", "random").contains(row.get(0)))
                 .extracting(row -> row.get(4))
