@@ -1,9 +1,9 @@
 package org.asyndgan.segmentation.algorithm;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -32,6 +32,9 @@ public final class RoundCoordinator {
     /** The share of the synthetic weights in the start if the data set is poor; the rest is random (Ash and Adams 2020). */
     private static final double SHRUNK_SHARE = 0.3;
 
+    /** An update may lower the mean's Dice on the synthetic images by this much. In the demo, an honest one has reached 0.026. */
+    private static final double MAX_HARM = 0.03;
+
     private final RunSettings run;
     private final TrainerRoundLog log;
     private final Duration deadline;
@@ -40,13 +43,14 @@ public final class RoundCoordinator {
     private final Map<SiteId, SiteReplies> replies = new HashMap<>();
 
     private RoundNetwork synthetic;
+    private Reference reference;
     private RoundNetwork current;
     private long checksum;
     private Map<SiteId, Integer> members = Map.of();
     private long beganAt;
     private boolean isDone;
 
-    /** Creates a coordinator that reports late sites and rejected weights to {@code warnings}. Call {@link #start} next. */
+    /** Creates a coordinator that reports late sites, and rejected or clipped weights, to {@code warnings}. Call {@link #start} next. */
     public RoundCoordinator(
             RunSettings run, TrainerRoundLog log, Duration deadline, LongSupplier nanoTime, Consumer<String> warnings) {
         this.run = run;
@@ -64,13 +68,15 @@ public final class RoundCoordinator {
                 replies.computeIfAbsent(site, first -> new SiteReplies()).add(reply, revision);
             }
         });
-        return new DatasetValidation(replies.values().stream()
+        List<SiteScore> scores = replies.values().stream()
                 .flatMap(site -> site.scores.values().stream())
-                .toList());
+                .toList();
+        return new DatasetValidation(scores, log.members().size());
     }
 
     /** Starts or resumes the rounds for the weights [P] that were trained on this revision of the data set. */
-    public void start(FloatTensor weights, int revision) {
+    public void start(FloatTensor weights, int revision, Reference dataset) {
+        reference = dataset;
         synthetic = new RoundNetwork(RoundNetwork.VALIDATION, revision, /* shrunk= */ false, 0, weights);
         RoundNetwork latest = log.latestNetwork().orElse(synthetic);
         if (latest.revision() == revision) {
@@ -119,12 +125,28 @@ public final class RoundCoordinator {
         return replies.computeIfAbsent(site, first -> new SiteReplies());
     }
 
-    /** The sites that the round waits for. One that has missed a round is awaited only if no other has sent weights, until it has caught up. */
+    /**
+     * The sites that the round waits for. One that has missed a round is not awaited until it has caught up, unless it
+     * sends weights and no other site has sent any.
+     */
     public List<SiteId> awaited() {
-        List<SiteId> present = repliedIn(current.round() - 1);
-        List<SiteId> awaited = new ArrayList<>(lacksUpdate() ? members.keySet() : present);
-        awaited.removeAll(repliedIn(current.round()));
-        return isDone ? List.of() : awaited;
+        if (isDone) {
+            return List.of();
+        }
+        List<SiteId> present = repliedIn(previousRound());
+        boolean lacksUpdate = lacksUpdate();
+        return members.keySet().stream()
+                .filter(site -> present.contains(site)
+                        || (lacksUpdate && repliesOf(site).isSender()))
+                .filter(site -> repliesOf(site).lastRound < current.round())
+                .toList();
+    }
+
+    /** A final round without updates may directly follow the validation. */
+    private int previousRound() {
+        return current.round() == run.finalRound() && current.updates() == 0
+                ? RoundNetwork.VALIDATION
+                : current.round() - 1;
     }
 
     private boolean lacksUpdate() {
@@ -140,44 +162,125 @@ public final class RoundCoordinator {
     }
 
     private RoundNetwork afterValidation() {
-        boolean isPoor = result().validation().isPoor();
+        if (members.keySet().stream().noneMatch(site -> repliesOf(site).isSender())) {
+            return withoutFineTuning();
+        }
+        boolean isPoor = result().validation().verdict() == DatasetValidation.Verdict.POOR;
         FloatTensor weights = isPoor
                 ? current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run))
                 : current.weights();
         return new RoundNetwork(1, current.revision(), isPoor, 0, weights);
     }
 
+    private RoundNetwork withoutFineTuning() {
+        return new RoundNetwork(run.finalRound(), current.revision(), /* shrunk= */ false, 0, synthetic.weights());
+    }
+
     private RoundNetwork averaged() {
-        List<RoundReply.Update> updates = members.keySet().stream()
-                .flatMap(site -> acceptedUpdate(site).stream())
-                .toList();
+        Map<SiteId, RoundReply.Update> sent = takeUpdates();
+        Map<SiteId, RoundReply.Update> accepted = accepted(sent);
         int next = current.round() + 1;
-        int total = current.updates() + updates.size();
+        int total = current.updates() + accepted.size();
         if (next == run.finalRound() && total == 0) {
-            return new RoundNetwork(next, current.revision(), /* shrunk= */ false, 0, synthetic.weights());
+            return withoutFineTuning();
         }
-        return new RoundNetwork(
-                next,
-                current.revision(),
-                current.shrunk(),
-                total,
-                updates.isEmpty()
-                        ? current.weights()
-                        : FederatedAverage.of(FederatedAverage.clipped(updates, current.weights())));
+        FloatTensor weights = accepted.isEmpty()
+                ? current.weights()
+                : FederatedAverage.withBoundedShares(withSubstitutes(sent, accepted));
+        return new RoundNetwork(next, current.revision(), current.shrunk(), total, weights);
     }
 
     /** A site cannot claim more patients than it has images, for which it had to share masks. */
-    private Optional<RoundReply.Update> acceptedUpdate(SiteId site) {
-        RoundReply.Update update = repliesOf(site).updates.remove(current.round());
-        if (update == null) {
-            return Optional.empty();
+    private Map<SiteId, RoundReply.Update> takeUpdates() {
+        Map<SiteId, RoundReply.Update> sent = new TreeMap<>();
+        members.forEach((site, images) -> {
+            RoundReply.Update update = repliesOf(site).updates.remove(current.round());
+            if (update != null) {
+                sent.put(site, new RoundReply.Update(Math.min(update.patients(), images), update.weights()));
+            }
+        });
+        return sent;
+    }
+
+    private Map<SiteId, RoundReply.Update> accepted(Map<SiteId, RoundReply.Update> sent) {
+        Map<SiteId, RoundReply.Update> updates = new TreeMap<>();
+        sent.forEach((site, update) -> {
+            if (!FederatedAverage.isReachable(update.weights(), current, run)) {
+                warn(site, "are left out, because they are not finite, or further off than its steps can lead.");
+            } else if (update.weights().equals(current.weights())) {
+                warn(site, "are left out, because they are unchanged.");
+            } else {
+                updates.put(site, update);
+            }
+        });
+        double maxLength = FederatedAverage.maxLength(updates.values(), current.weights());
+        updates.replaceAll((site, update) -> clipped(site, update, maxLength));
+        // A poor data set is no yardstick.
+        if (updates.size() >= FederatedAverage.MIN_SENDERS_TO_JUDGE && !current.shrunk()) {
+            leaveOutHarmful(updates);
         }
-        if (!FederatedAverage.isReachable(update.weights(), current, run)) {
-            warnings.accept("The weights of site " + site + " in round " + current.round()
-                    + " are left out, because they are not finite, or further off than its steps can lead.");
-            return Optional.empty();
+        return updates;
+    }
+
+    private RoundReply.Update clipped(SiteId site, RoundReply.Update update, double maxLength) {
+        FloatTensor change = update.weights().plus(-1, current.weights());
+        double factor = maxLength / change.norm();
+        if (factor >= 1) {
+            return update;
         }
-        return Optional.of(new RoundReply.Update(Math.min(update.patients(), members.get(site)), update.weights()));
+        warn(
+                site,
+                "have changed more than the other sites' weights, so the change is clipped to " + (int) (100 * factor)
+                        + " % of its length.");
+        return new RoundReply.Update(update.patients(), current.weights().plus(factor, change));
+    }
+
+    /**
+     * Leaves out the update without which the mean segments the synthetic images best, if the gain matters. Lengths and
+     * angles cannot show a negated change, because the honest changes of unlike sites are nearly orthogonal.
+     */
+    private void leaveOutHarmful(Map<SiteId, RoundReply.Update> updates) {
+        double withAll = diceOfMean(updates);
+        double best = withAll + MAX_HARM;
+        Optional<SiteId> harmful = Optional.empty();
+        for (SiteId site : updates.keySet()) {
+            Map<SiteId, RoundReply.Update> others = new TreeMap<>(updates);
+            others.remove(site);
+            double without = diceOfMean(others);
+            if (without > best) {
+                best = without;
+                harmful = Optional.of(site);
+            }
+        }
+        if (harmful.isPresent()) {
+            updates.remove(harmful.get());
+            warn(
+                    harmful.get(),
+                    String.format(
+                            Locale.ROOT,
+                            "are left out, because they lower the mean's Dice on the synthetic images from %.3f to %.3f.",
+                            best,
+                            withAll));
+        }
+    }
+
+    private double diceOfMean(Map<SiteId, RoundReply.Update> updates) {
+        return reference.dice(FederatedAverage.withBoundedShares(List.copyOf(updates.values())));
+    }
+
+    /** Fine-tunes on the synthetic images in place of each site that is left out, or the mean would forget its style. */
+    private List<RoundReply.Update> withSubstitutes(
+            Map<SiteId, RoundReply.Update> sent, Map<SiteId, RoundReply.Update> accepted) {
+        Map<SiteId, RoundReply.Update> all = new TreeMap<>(accepted);
+        if (accepted.size() < sent.size() && !current.shrunk()) {
+            FloatTensor substitute = reference.fineTuned(current);
+            sent.forEach((site, update) -> all.putIfAbsent(site, new RoundReply.Update(update.patients(), substitute)));
+        }
+        return List.copyOf(all.values());
+    }
+
+    private void warn(SiteId site, String what) {
+        warnings.accept("The weights of site " + site + " in round " + current.round() + " " + what);
     }
 
     public boolean isDone() {
@@ -212,12 +315,23 @@ public final class RoundCoordinator {
         return scores;
     }
 
+    /** The data set by which the trainer judges updates, and from which it replaces those that it leaves out. */
+    public interface Reference {
+
+        /** The Dice of these weights [P] on a fixed part of the data set; NaN if that has nothing to score. */
+        double dice(FloatTensor weights);
+
+        /** The weights [P] after a round of fine-tuning on the data set. They depend only on the network. */
+        FloatTensor fineTuned(RoundNetwork network);
+    }
+
     /** What one site has replied, by round. */
     private static final class SiteReplies {
         final Map<Integer, SiteScore> scores = new HashMap<>();
         final NavigableMap<Integer, RoundReply.Update> updates = new TreeMap<>();
         int lastRound = -1;
         int sentUpdates;
+        boolean sendsWeights;
         long keptModel = RoundReply.NO_MODEL;
 
         /** Ignores a repeated reply, and the content of one for another revision of the data set. */
@@ -229,6 +343,11 @@ public final class RoundCoordinator {
                 sentUpdates += reply.update().isPresent() ? 1 : 0;
             }
             lastRound = Math.max(lastRound, reply.round());
+            sendsWeights = reply.sendsWeights();
+        }
+
+        boolean isSender() {
+            return sendsWeights || !updates.isEmpty();
         }
     }
 }

@@ -42,6 +42,7 @@ import org.asyndgan.segmentation.algorithm.RoundCoordinator;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
+import org.asyndgan.segmentation.algorithm.SyntheticReference;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
@@ -215,8 +216,12 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                     inbox.openRounds(),
                     Duration.ofMinutes(properties.roundMinutes()),
                     System::nanoTime,
-                    telemetry::leftOut));
-            rounds.get().start(training.weights(), received.first().origin().revision());
+                    telemetry::roundWarning));
+            rounds.get()
+                    .start(
+                            training.weights(),
+                            received.first().origin().revision(),
+                            new SyntheticReference(run, synthetic));
         }
     }
 
@@ -248,7 +253,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private void save(TrainingSet set, SegmentationTraining uNet, String networkFile, String scoreFile) {
         Map<String, String> metadata = new TreeMap<>();
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
-        write(networkFile, uNet.file(metadata)::writeTo);
+        write(networkFile, uNet.file(set.kind(), metadata)::writeTo);
         if (!test.sites().isEmpty()) {
             UNetScore score = uNet.score(set, test);
             write(scoreFile, score::writeTo);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
@@ -22,6 +23,7 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.segmentation.algorithm.SyntheticReference;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
@@ -31,7 +33,10 @@ import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code asyndgan rounds}: compares the final model with its alternatives, for equal numbers of steps. */
 @Command(
@@ -42,6 +47,9 @@ import picocli.CommandLine.Option;
         },
         footer = "  ./asyndgan rounds --run demo --noise")
 public final class RoundsCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
     private String name;
@@ -56,6 +64,12 @@ public final class RoundsCommand implements Runnable {
             names = "--relabel",
             description = "Also trains a U-Net on the synthetic images with the final model's labels.")
     private boolean relabels;
+
+    @Option(
+            names = "--hostile",
+            paramLabel = "SITE",
+            description = "Instead repeats the rounds in this process, with this site hostile beside the next two.")
+    private Optional<String> hostile = Optional.empty();
 
     @Override
     public void run() {
@@ -74,6 +88,16 @@ public final class RoundsCommand implements Runnable {
             result.results().forEach(screen::note);
 
             LocalData data = LocalData.of(folder);
+            if (hostile.isPresent()) {
+                FloatTensor synthetic = weightsIn(trainer.resolve(ModelFiles.NETWORK), run);
+                var trial = new HostileTrial(
+                        RepeatedRounds.withRounds(run), data, synthetic, new SyntheticReference(run, samples), result);
+                screen.result(trial.table(indexOf(hostile.get(), data), screen)
+                        .markdown()
+                        .lines()
+                        .toList());
+                return;
+            }
             List<UNetScore> scores = withAlternatives(trainer, folder, data, screen);
             screen.result(Utility.of(scores).tables().get(0).markdown().lines().toList());
             screen.result(
@@ -90,6 +114,16 @@ public final class RoundsCommand implements Runnable {
                         + TextTable.decimal(fresh.dice(), 3) + "."));
             }
         }
+    }
+
+    private int indexOf(String site, LocalData data) {
+        if (!data.siteNames().contains(site)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--hostile " + site + " is not in the run. Choose from " + String.join(", ", data.siteNames())
+                            + ".");
+        }
+        return data.siteNames().indexOf(site);
     }
 
     /** Returns the run if it has a final model, and otherwise one that repeats its rounds. */
@@ -139,8 +173,7 @@ public final class RoundsCommand implements Runnable {
     }
 
     private static List<TrainingSample> relabelled(RunSettings run, List<TrainingSample> samples, Path trainer) {
-        try (var model = SegmentationTraining.finished(
-                run, SegmentationTraining.weightsIn(NetworkFile.read(RunFolder.findModel(trainer)), run), samples)) {
+        try (var model = SegmentationTraining.finished(run, weightsIn(RunFolder.findModel(trainer), run), samples)) {
             List<PackedLabels> labels = samples.stream()
                     .map(sample -> PackedLabels.of(
                             model.predict(List.of(sample.image())).get(0)))
@@ -149,6 +182,12 @@ public final class RoundsCommand implements Runnable {
                     samples.size(),
                     i -> new TrainingSample(
                             samples.get(i).image(), labels.get(i).unpack()));
+        }
+    }
+
+    private static FloatTensor weightsIn(Path file, RunSettings run) {
+        try {
+            return SegmentationTraining.weightsIn(NetworkFile.read(file), run);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
