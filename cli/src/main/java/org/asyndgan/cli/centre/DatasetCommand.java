@@ -80,8 +80,11 @@ public final class DatasetCommand implements Runnable {
                 folder.addResults(samples, run, known, validation, Optional.empty());
 
                 print(samples.expected() + " synthetic images of run " + run.name() + " and their masks are in "
-                        + target + "; to train nnU-Net on them:");
-                print(folder.nnUNet(folder.run()));
+                        + target + ".");
+                if (!validation.isPoor()) {
+                    print("To train nnU-Net on them:");
+                    print(folder.nnUNet(folder.run()));
+                }
             }
         }
     }

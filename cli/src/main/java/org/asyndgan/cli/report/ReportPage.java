@@ -53,13 +53,17 @@ final class ReportPage {
             details.add(Html.details("What each site contributed and sent", shares(report), traffic(report)));
         });
         if (synthetic.exists()) {
+            String nnUNet = report.rounds().validation().isPoor()
+                    ? Html.note("The sites have found it poor, so do not train another network on it alone.")
+                    : Html.note("This command trains nnU-Net on it:") + "<pre>"
+                            + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</pre>";
             details.add(Html.details(
                     "How to use the synthetic data set",
                     Html.note("Its images, its masks and a data card that describes them are in " + synthetic.path()
-                            + ". This command trains nnU-Net on it:"),
-                    "<pre>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</pre>",
+                            + "."),
+                    nnUNet,
                     Html.note(
-                            "This one adapts the run’s model to one hospital, and compares it with that hospital’s own:"),
+                            "This command adapts the run’s model to one hospital, and compares it with that hospital’s own:"),
                     "<pre>"
                             + Html.escaped("asyndgan evaluate --synthetic " + synthetic.path() + " --weights "
                                     + synthetic.path().getParent() + " --data SITE --out evaluation")

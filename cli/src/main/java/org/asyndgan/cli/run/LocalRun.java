@@ -323,6 +323,7 @@ public final class LocalRun {
         List<String> warnings = recorder.writeReport(folder, scores, rounds, samples, stack.broker(), copyAlarms)
                 .alarms();
         warnings.forEach(screen::note);
-        return new RunOutcome(folder, scores, warnings.size());
+        return new RunOutcome(
+                folder, scores, warnings.size(), rounds.validation().isPoor());
     }
 }

@@ -22,8 +22,9 @@ import org.asyndgan.unet.UNetScore;
  *
  * @param scores starting with that of the U-Net on the synthetic images
  * @param warnings the number of warnings that were printed before
+ * @param isPoor whether the sites have found the data set poor
  */
-public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings) {
+public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings, boolean isPoor) {
 
     /** Returns the lines, with a last suggestion that suits the command. */
     List<String> lines(boolean isDemo) {
@@ -44,12 +45,15 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings)
         lines.add(
                 row("", "  --data " + (isDemo ? "samples/nuclei/tissue" : "SITE" + labelMap()) + " --out evaluation"));
         lines.add(row("segment with it", "./asyndgan segment --weights evaluation --predict DIR --out masks"));
-        lines.add(
-                isDemo
-                        ? row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)")
-                        : row("train nnU-Net", synthetic.nnUNet(synthetic.run())));
-        if (!isDemo && synthetic.run().image().sliceSpacing() > 0) {
-            lines.add(row("", "A 3-D network learns less, and should get -tr nnUNetTrainerNoMirroring."));
+        if (isPoor) {
+            lines.add("The sites have found the data set poor, so do not train another network on it alone.");
+        } else if (isDemo) {
+            lines.add(row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)"));
+        } else {
+            lines.add(row("train nnU-Net", synthetic.nnUNet(synthetic.run())));
+            if (synthetic.run().image().sliceSpacing() > 0) {
+                lines.add(row("", "A 3-D network learns less, and should get -tr nnUNetTrainerNoMirroring."));
+            }
         }
         return lines;
     }

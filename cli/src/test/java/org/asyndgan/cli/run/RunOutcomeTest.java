@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.Scoring;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
 import org.asyndgan.unet.dice.ConfusionMatrix;
 import org.asyndgan.unet.dice.PatientScore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RunOutcomeTest {
 
@@ -32,7 +36,7 @@ class RunOutcomeTest {
             scores.add(uNet(set, site -> site.equals(set.owner()) ? 0.9 : elsewhere));
         }
 
-        List<String> lines = new RunOutcome(DEMO, scores, 2).lines(/* isDemo= */ true);
+        List<String> lines = new RunOutcome(DEMO, scores, 2, /* isPoor= */ false).lines(/* isDemo= */ true);
 
         assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 100);
         assertThat(String.join("\n", lines))
@@ -52,9 +56,20 @@ class RunOutcomeTest {
 
     @Test
     void namesNoBaselineThatWasNotTrained() {
-        var outcome = new RunOutcome(DEMO, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8)), 0);
+        var outcome = new RunOutcome(DEMO, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8)), 0, /* isPoor= */ false);
 
         assertThat(String.join("\n", outcome.lines(/* isDemo= */ true))).doesNotContain("real images", "warning");
+    }
+
+    @Test
+    void doesNotAdviseNnUNetForAPoorDataSet(@TempDir Path folder) {
+        var run = new RunFolder(folder);
+        run.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), Scoring.SYNTHETIC_ONLY, Map.of()));
+        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.2)), 1, /* isPoor= */ true);
+
+        assertThat(String.join("\n", outcome.lines(/* isDemo= */ false)))
+                .contains("poor", "./asyndgan evaluate")
+                .doesNotContain("nnU");
     }
 
     @Test

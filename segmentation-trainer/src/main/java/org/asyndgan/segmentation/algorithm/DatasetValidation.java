@@ -39,6 +39,10 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
                 : Verdict.UNVALIDATED;
     }
 
+    public boolean isPoor() {
+        return verdict() == Verdict.POOR;
+    }
+
     /** Whether the data set has passed for every class, and at every site that has scored it. */
     public boolean isValidated() {
         return verdict() == Verdict.VALIDATED

@@ -165,7 +165,7 @@ public final class RoundCoordinator {
         if (members.keySet().stream().noneMatch(site -> repliesOf(site).isSender())) {
             return withoutFineTuning();
         }
-        boolean isPoor = result().validation().verdict() == DatasetValidation.Verdict.POOR;
+        boolean isPoor = result().validation().isPoor();
         FloatTensor weights = isPoor
                 ? current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run))
                 : current.weights();
