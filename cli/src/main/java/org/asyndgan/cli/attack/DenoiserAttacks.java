@@ -121,7 +121,7 @@ public final class DenoiserAttacks {
         return new Observed(reconstructions, errors(run, denoiser, reference, candidates(run, slices)));
     }
 
-    private static String name(String attack, Guidance guidance) {
+    static String name(String attack, Guidance guidance) {
         return "denoiser, " + attack + (guidance.equals(Guidance.NONE) ? "" : ", guidance " + guidance.strength());
     }
 

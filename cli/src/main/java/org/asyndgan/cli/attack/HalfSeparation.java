@@ -11,6 +11,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceDenoiser;
 import org.asyndgan.discriminator.algorithm.denoiser.SliceKind;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -18,7 +19,7 @@ import org.asyndgan.protocol.RunSettings;
  *
  * <p>The attacker has a network R that was trained in the same way on other patients of the same hospital. R stands in for the
  * half that has not seen the patient, so the attacker samples without noise from D + w (D − R). If R were that half,
- * w = 1 would give exactly the other one.
+ * w = 1 would give exactly the other one. The attack is repeated with {@link Guidance}.
  */
 public final class HalfSeparation {
 
@@ -35,12 +36,20 @@ public final class HalfSeparation {
             var other = new Group(plans.get(1).run(), plans.get(1).split(), second);
             return Stream.of(SliceKind.values())
                     .filter(kind -> one.has(kind) && other.has(kind))
-                    .flatMap(kind -> WEIGHTS.stream().map(weight -> attack(List.of(one, other), kind, weight)))
+                    .flatMap(kind -> attacks(List.of(one, other), kind).stream())
                     .toList();
         }
     }
 
-    private static DenoiserReconstruction attack(List<Group> groups, SliceKind kind, double weight) {
+    private static List<DenoiserReconstruction> attacks(List<Group> groups, SliceKind kind) {
+        List<DenoiserReconstruction> results = new ArrayList<>();
+        for (Guidance guidance : Guidance.OF_ATTACKS) {
+            WEIGHTS.forEach(weight -> results.add(attack(groups, kind, weight, guidance)));
+        }
+        return results;
+    }
+
+    private static DenoiserReconstruction attack(List<Group> groups, SliceKind kind, double weight, Guidance guidance) {
         List<ReconstructionAttack.Reconstruction> members = new ArrayList<>();
         List<ReconstructionAttack.Reconstruction> unseen = new ArrayList<>();
         for (int own = 0; own < groups.size(); own++) {
@@ -48,12 +57,12 @@ public final class HalfSeparation {
             Group other = groups.get(1 - own);
             for (int half = 0; half < PatientSplit.HALVES; half++) {
                 SliceDenoiser reference = other.denoiser().half(1 - half);
-                members.addAll(attacked.reconstruct(attacked.targets(kind, half), reference, weight));
-                unseen.addAll(attacked.reconstruct(other.targets(kind, half), reference, weight));
+                members.addAll(attacked.reconstruct(attacked.targets(kind, half), reference, weight, guidance));
+                unseen.addAll(attacked.reconstruct(other.targets(kind, half), reference, weight, guidance));
             }
         }
         return DenoiserReconstruction.of(
-                "denoiser, separating its halves with weight " + weight
+                DenoiserAttacks.name("separating its halves with weight " + weight, guidance)
                         + (kind == SliceKind.UNLABELLED ? ", on slices without a label" : ""),
                 members,
                 unseen);
@@ -70,15 +79,18 @@ public final class HalfSeparation {
         }
 
         List<ReconstructionAttack.Reconstruction> reconstruct(
-                List<DraftSlice> targets, SliceDenoiser reference, double weight) {
+                List<DraftSlice> targets, SliceDenoiser reference, double weight, Guidance guidance) {
             var site = new QueriedDenoiser(run, denoiser);
             var own = new QueriedDenoiser(run, reference);
+            var pretrained = new QueriedDenoiser(run, denoiser.untrained());
             FloatTensor silence = FloatTensor.zeros(DraftSlice.images(targets).shape());
             FloatTensor images = DenoiserAttacks.generate(
-                    (noisy, level) -> site.ask(targets, noisy, level)
-                            .times(1 + weight)
-                            .plus(-weight, own.ask(targets, noisy, level))
-                            .clipped(),
+                    (noisy, level) -> {
+                        FloatTensor separated = site.ask(targets, noisy, level)
+                                .times(1 + weight)
+                                .plus(-weight, own.ask(targets, noisy, level));
+                        return guidance.apply(separated, () -> pretrained.ask(targets, noisy, level));
+                    },
                     () -> silence);
             return ReconstructionAttack.Reconstruction.of(targets, images);
         }

@@ -36,7 +36,8 @@ public final class TrainCommand implements Callable<Integer> {
     @Option(
             names = "--initial-weights",
             paramLabel = "FILE",
-            description = "Initial weights of the generator, from the export command (default: random).")
+            description =
+                    "Initial weights of the generator, from the export command (default: a pre-trained draft and a random refiner).")
     private Path initialWeights;
 
     @Mixin

@@ -36,7 +36,7 @@ class AuditCommandTest {
     @Tag("long")
     void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes(@TempDir Path folder)
             throws IOException {
-        Path tiny = Files.writeString(folder.resolve("run.json"), "{\"draft\": {\"size\": 16, \"width\": 4}}");
+        Path tiny = Files.writeString(folder.resolve("run.json"), "{\"draft\": {\"size\": 16}}");
 
         String output = audit(
                 0,

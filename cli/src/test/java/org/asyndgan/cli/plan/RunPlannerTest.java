@@ -77,7 +77,8 @@ class RunPlannerTest {
     void largeImagesGetTheSameDraftAsSmallOnes() {
         RunSettings run = plan(Map.of("image.size", 512));
 
-        assertThat(run.draft()).isEqualTo(new DraftSettings(64, 32, 1600, 2000, false));
+        assertThat(run.draft())
+                .isEqualTo(new DraftSettings(64, RunSettings.DEFAULT.draft().pretrained(), 1600, 800, false));
         assertThat(run.patchSize()).isEqualTo(64);
     }
 
@@ -111,9 +112,10 @@ class RunPlannerTest {
 
     @Test
     void theDraftTakesAtMostHalfOfAGivenTotalAndKeepsItsNetworks() {
-        assertThat(plan(Map.of("steps", 12)).draft()).isEqualTo(new DraftSettings(64, 32, 6, 2000, false));
+        assertThat(plan(Map.of("steps", 12)).draft())
+                .isEqualTo(new DraftSettings(64, RunSettings.DEFAULT.draft().pretrained(), 6, 800, false));
         assertThat(plan(Preset.LARGE, Map.of("steps", 10_000)).draft())
-                .isEqualTo(new DraftSettings(128, 64, 4000, 2500, false));
+                .isEqualTo(new DraftSettings(128, RunSettings.DEFAULT.draft().pretrained(), 4000, 2500, false));
     }
 
     @Test

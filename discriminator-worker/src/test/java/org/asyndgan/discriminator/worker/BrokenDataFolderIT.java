@@ -62,7 +62,7 @@ class BrokenDataFolderIT {
     private static final RunSettings RUN = RunSettings.DEFAULT
             .with(Map.of("image.size", 32, "image.channels", List.of("T1"), "image.labels", List.of(0, 1)))
             .with(Map.of("image.plane", "AXIAL", "image.spacing", 1.0, "steps", 10, "discriminator.width", 2))
-            .with(Map.of("draft.unchecked", true, "draft.width", 4, "draft.size", 16, "draft.siteSteps", 10))
+            .with(Map.of("draft.unchecked", true, "draft.size", 16, "draft.siteSteps", 10))
             .with(Map.of("segmentation.steps", 4, "segmentation.rounds", 1, "segmentation.batchSize", 2))
             .with(Map.of("segmentation.width", 4, "segmentation.depth", 1));
 

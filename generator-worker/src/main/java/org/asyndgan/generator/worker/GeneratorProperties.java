@@ -23,7 +23,10 @@ public record GeneratorProperties(
                                 "Sites that the run neither trains with nor waits for while this flag is set. The masks of a site that has joined are still used; erase removes them.")
                 @Nullable
                 List<String> without,
-        @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialised from the seed.")
+        @Flag(
+                        label = "FILE",
+                        value =
+                                "Initial weights, as written by export. Default: a pre-trained draft and a random refiner.")
                 @Nullable
                 String initialWeights,
         @Flag(

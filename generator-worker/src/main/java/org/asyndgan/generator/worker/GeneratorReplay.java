@@ -61,6 +61,7 @@ public final class GeneratorReplay {
         try (Resources resources = new Resources()) {
             RunCatalog catalog = resources.add(new RunCatalog(link));
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
+            run.requireNetworksFit();
 
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
             Network network = resources.add(CentralGenerator.network(run));

@@ -37,8 +37,8 @@ public record StyleCheck(double real, double generated, Mean margin) {
     /** Below this Dice on real slices, the U-Net cannot tell good images from bad ones. */
     private static final double MIN_REAL_DICE = 0.2;
 
-    /** A denoiser with fewer steps is often useless, so it fails where the measurement leaves doubt. */
-    private static final long MIN_TRUSTED_STEPS = 150;
+    /** After fewer steps, a pre-trained denoiser follows the mask but often does not know the site, so it fails where the measurement leaves doubt. */
+    private static final long MIN_TRUSTED_STEPS = 50;
 
     private static final int SLICES = 40;
     private static final int STEPS = 120;

@@ -379,9 +379,9 @@ class DenoiserTrainingTest {
     void aStyleThatCannotBeMeasuredPassesOnlyAfterEnoughSteps() {
         var unmeasured = new StyleCheck(0, 0, Mean.of());
 
-        assertThat(unmeasured.passes(100)).isFalse();
-        assertThat(unmeasured.passes(150)).isTrue();
-        assertThat(unmeasured.description(100)).contains("could not be measured");
+        assertThat(unmeasured.passes(25)).isFalse();
+        assertThat(unmeasured.passes(50)).isTrue();
+        assertThat(unmeasured.description(25)).contains("could not be measured");
     }
 
     @Test
@@ -398,9 +398,9 @@ class DenoiserTrainingTest {
         // The limit is 0.8 · 0.65 = 0.52, and the standard error 0.04.
         var doubtful = new StyleCheck(0.65, 0.51, Mean.of(-0.05, 0.03));
 
-        assertThat(doubtful.passes(100)).isFalse();
-        assertThat(doubtful.description(100)).contains("0.52 needed");
-        assertThat(doubtful.passes(150)).isTrue();
+        assertThat(doubtful.passes(25)).isFalse();
+        assertThat(doubtful.description(25)).contains("0.52 needed");
+        assertThat(doubtful.passes(50)).isTrue();
     }
 
     @Test

@@ -210,10 +210,23 @@ public final class DraftTraining {
     private List<NoisySample> guided(List<NoisySample> answered, DraftStyle style) {
         FloatTensor unguided = NoisySample.stack(answered, NoisySample::denoised);
         NoisyBatch input = inputOf(answered, Collections.nCopies(answered.size(), style));
-        FloatTensor guided = Guidance.DEFAULT.apply(unguided, () -> style.inOwnColours(pretrained.denoise(input)));
+        NoisyBatch asAtSite = input.with(withoutMissingChannels(input, unguided), input.sigmas());
+        FloatTensor guided = Guidance.DEFAULT.apply(unguided, () -> style.inOwnColours(pretrained.denoise(asAtSite)));
         return IntStream.range(0, answered.size())
                 .mapToObj(row -> answered.get(row).withDenoised(guided.row(row)))
                 .toList();
+    }
+
+    /** A site's denoiser sees the mean in each channel that the site lacks, and the pre-trained network must see the same. */
+    private static FloatTensor withoutMissingChannels(NoisyBatch input, FloatTensor answers) {
+        float[] images = input.images().toArray();
+        int plane = answers.dim(2) * answers.dim(3);
+        for (int start = 0; start < images.length; start += plane) {
+            if (IntStream.range(start, start + plane).allMatch(i -> Float.isNaN(answers.at(i)))) {
+                input.means().copyTo(start, images, start, plane);
+            }
+        }
+        return FloatTensor.adopt(images, answers.shape());
     }
 
     /** Returns the chains at their next noise level, without those that are finished. */

@@ -57,7 +57,8 @@ class InvalidMessagesTest {
                         0,
                         -1L,
                         new SiteScoreField(0.5, 0.5, false, List.of()),
-                        new UpdateField(9, ByteBuffer.allocate(bytes))));
+                        new UpdateField(9, ByteBuffer.allocate(bytes)),
+                        true));
 
         network.refuses("round", 7, "no round 7");
         network.refuses("weights", ByteBuffer.allocate(bytes + 4), "bytes, not " + bytes);

@@ -18,7 +18,6 @@ public enum Setting {
 
     private static final int LAYERS = 3;
     private static final int DRAFT_SIDE = 64;
-    private static final int DRAFT_WIDTH = 32;
     private static final int DRAFT_BATCH = 8;
 
     private final int side;
@@ -42,7 +41,7 @@ public enum Setting {
      *
      * @param side image width and height in pixels
      * @param channels number of channels of both masks and images
-     * @param width feature maps of the first layer
+     * @param width feature maps of the first layer; 0 for the denoiser, which has only one width
      * @param depth blocks of the generator, layers of the discriminator, levels of the U-Net
      * @param batch images per step; the discriminator also receives the same number of real images
      */
@@ -57,7 +56,7 @@ public enum Setting {
             case RESNET -> new Size(side, channels, width, blocks, batch);
             case DISCRIMINATOR, PATCH_GAN ->
                 new Size(side, channels, this == DEFAULT ? run.discriminator().width() : width, LAYERS, batch);
-            case DENOISER, SAMPLER -> new Size(DRAFT_SIDE, channels, DRAFT_WIDTH, 0, DRAFT_BATCH);
+            case DENOISER, SAMPLER -> new Size(DRAFT_SIDE, channels, 0, 0, DRAFT_BATCH);
             case UNET -> new Size(side, channels, width, levels, batch);
         };
     }

@@ -35,6 +35,7 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.nn.diffusion.Diffusion;
+import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -106,7 +107,10 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         SharedMasks masks = denoiser.slices().masks();
         SplittableRandom random = new Seed(run.seed()).at(masks.site().slug()).random();
         List<FloatTensor> drafts = denoiser.generate(
-                denoiser.slices().real(masks.ids()), generator.schedule(), shape -> Diffusion.noise(random, shape));
+                denoiser.slices().real(masks.ids()),
+                generator.schedule(),
+                Guidance.DEFAULT,
+                shape -> Diffusion.noise(random, shape));
         List<SharedMask> shared = masks.all();
         return packed(new LazyList<>(drafts.size(), i -> {
             SharedMask mask = shared.get(i);

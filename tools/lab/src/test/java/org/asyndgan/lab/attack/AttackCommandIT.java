@@ -51,7 +51,7 @@ class AttackCommandIT {
                     .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
         }
         assertThat(number(numbers, "mercy", "denoiser, relative to a weak one")).isBetween(0.0, 1.0);
-        assertThat(numbers.path("mercy").path("fromDenoiser")).hasSize(3);
+        assertThat(numbers.path("mercy").path("fromDenoiser")).hasSize(9);
         assertThat(numbers.path("north").required("fromDenoiser")).isEmpty();
         assertThat(inside(path)).isEqualTo(with(before, "audit.json", "linkage.json"));
         assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");

@@ -110,7 +110,7 @@ class ExperimentCommandTest {
             "--accept=all",
             runFile(
                     """
-                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "width": 4, "unchecked": true}, "segmentation": {"steps": 1}}""")
+                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "unchecked": true}, "segmentation": {"steps": 1}}""")
         };
         assertThat(Asyndgan.commandLine(train).execute(train)).isZero();
         RunFolder run = RunFolder.existing(folder, "r");

@@ -35,7 +35,7 @@ class RoundsCommandTest {
         Path runFile = Files.writeString(
                 folder.resolve("run.json"),
                 """
-                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "width": 4, "unchecked": true},
+                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "unchecked": true},
                  "segmentation": {"steps": 40, "rounds": 0, "batchSize": 4, "width": 4, "depth": 1}}""");
         String[] train = {
             "train",
