@@ -19,6 +19,9 @@ public final class Radiograph {
     /** Computed, digital and film radiography, mammography, dental X-rays, angiography and fluoroscopy. */
     private static final Set<String> MODALITIES = Set.of("CR", "DX", "RG", "MG", "IO", "PX", "XA", "RF");
 
+    /** Rotational angiography and tomosynthesis export the slices of a volume under these modalities, each with its position. */
+    private static final Set<String> ALSO_VOLUMES = Set.of("XA", "MG");
+
     private static final int WHITE = 65_535;
 
     private Radiograph() {}
@@ -42,7 +45,10 @@ public final class Radiograph {
     }
 
     static boolean isOne(DicomFile file) {
-        return MODALITIES.contains(file.text(Element.MODALITY).orElse(""));
+        String modality = file.text(Element.MODALITY).orElse("");
+        boolean hasPosition =
+                file.text(Element.POSITION).filter(text -> !text.isBlank()).isPresent();
+        return MODALITIES.contains(modality) && !(hasPosition && ALSO_VOLUMES.contains(modality));
     }
 
     private static Optional<DicomFile> readable(Path file) {

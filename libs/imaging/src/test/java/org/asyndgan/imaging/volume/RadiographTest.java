@@ -95,6 +95,19 @@ class RadiographTest {
         assertThatThrownBy(this::read).hasMessageContainingAll("is a volume", "radiograph", "ADG-205");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"XA", "MG"})
+    void theSlicesOfARotationalAngiographyOrATomosynthesisRemainAVolume(String modality) throws IOException {
+        for (int slice = 1; slice <= 2; slice++) {
+            new DicomWriter(slice, 3, -2, -1, 0, 1, 2, 3)
+                    .text(MODALITY, "CS", modality)
+                    .write(site.resolve("images/a/" + slice + ".dcm"));
+        }
+
+        assertThat(Radiograph.isOne(site.resolve("images/a"))).isFalse();
+        assertThat(DicomScan.in(site.resolve("images/a"))).hasSize(1);
+    }
+
     @Test
     void needsAPictureAsItsLabel() throws IOException {
         radiograph().write(site.resolve("images/a.dcm"));
