@@ -97,7 +97,7 @@ public final class SegmentCommand implements Callable<Integer> {
         try (Screen screen = Screen.open()) {
             var prediction = new Prediction(predict, network, out, overwrite, scale);
             NetworkFile file = prediction.readWeights();
-            screen.stage(network + " holds " + ModelFiles.describe(file));
+            screen.stage(ModelFiles.describe(network, file));
             if (ModelFiles.kindOf(file).equals(Optional.of(TrainingSet.Kind.ASYNDGAN))) {
                 screen.note(ModelFiles.NOT_FINE_TUNED);
             }

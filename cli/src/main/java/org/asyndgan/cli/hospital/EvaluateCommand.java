@@ -208,7 +208,7 @@ public final class EvaluateCommand implements Runnable {
                     .orElse(false)) {
                 throw new IllegalArgumentException("they are for other images or classes");
             }
-            String content = model + " holds " + ModelFiles.describe(file);
+            String content = ModelFiles.describe(model, file);
             Optional<Kind> kind = ModelFiles.kindOf(file);
             if (kind.equals(Optional.of(Kind.ASYNDGAN))) {
                 screen.stage("Warning: " + content + ". " + ModelFiles.NOT_FINE_TUNED

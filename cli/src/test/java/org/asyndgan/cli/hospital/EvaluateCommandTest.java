@@ -124,10 +124,10 @@ class EvaluateCommandTest {
                 .isStrictlyBetween(0.0, weights.norm() / 10);
         assertThat(root.resolve("out/utility.csv")).content().contains("final - own", "adapted - own");
         assertThat(printed)
-                .contains("holds the final model")
+                .contains("is from run " + RUN.name() + ", and holds the final model")
                 .doesNotContain("“Both”", "“both”", "fedavg", "pre-training");
         assertThat(segment("out/results/unets/adapted-mercy-seed1.safetensors"))
-                .contains("holds the adapted final model");
+                .contains("is from run " + RUN.name() + ", and holds the adapted final model");
     }
 
     @Test

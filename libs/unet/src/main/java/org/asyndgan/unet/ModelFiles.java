@@ -42,6 +42,13 @@ public final class ModelFiles {
         return kindOf(file).map(Kind::description).orElse("a network of unknown kind");
     }
 
+    /** Says which run a U-Net is from, and what it was trained on. */
+    public static String describe(Path path, NetworkFile file) {
+        String origin =
+                file.run().map(run -> " is from run " + run.name() + ", and").orElse("");
+        return path + origin + " holds " + describe(file);
+    }
+
     /** The folder of a site's U-Nets within a state folder. */
     public static Path ofSite(Path state, String run, String site) {
         return state.resolve(run).resolve("model-" + site).toAbsolutePath();
