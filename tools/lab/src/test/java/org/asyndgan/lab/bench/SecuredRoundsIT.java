@@ -3,7 +3,15 @@ package org.asyndgan.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.report.TrainerReport;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
@@ -34,13 +44,16 @@ import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.unet.FederatedAverage;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Real workers with their own kits in a TLS federation. East and west have agreed to send weights, and north has not. */
 @Tag("long")
-class SecuredRoundsIT {
+class SecuredRoundsIT extends AppenderBase<ILoggingEvent> {
 
     private static final SiteId EAST = new SiteId("east");
     private static final SiteId WEST = new SiteId("west");
@@ -62,10 +75,31 @@ class SecuredRoundsIT {
                     "segmentation.depth",
                     1));
 
+    private final Logger rootLogger = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    private final StringBuffer log = new StringBuffer();
+
     @TempDir
     Path root;
 
     private SecuredStack stack;
+
+    @BeforeEach
+    void recordLog() {
+        // A command would otherwise configure the log later, which removes this appender.
+        LogFile.anywhere();
+        start();
+        rootLogger.addAppender(this);
+    }
+
+    @AfterEach
+    void stopRecording() {
+        rootLogger.detachAppender(this);
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        log.append(event.getThreadName() + ": " + event.getFormattedMessage() + " " + event.getKeyValuePairs() + "\n");
+    }
 
     @Test
     void everySiteGetsTheModelOnlyThoseThatAgreeSendWeightsAndAnErasureRemovesThem() throws IOException {
@@ -86,8 +120,7 @@ class SecuredRoundsIT {
             FloatTensor ofEast = lastUpdate(EAST).weights();
             FloatTensor mean = FederatedAverage.withBoundedShares(List.of(lastUpdate(EAST), lastUpdate(WEST)));
             for (SiteId site : SITES) {
-                assertThat(model(ModelFiles.ofSite(root.resolve("state"), "run", site.slug())))
-                        .isEqualTo(mean);
+                assertThat(model(modelsOf(site))).isEqualTo(mean);
             }
             RoundResult result = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE));
             assertThat(result.finalScores().get("north").dice()).isGreaterThan(0.8);
@@ -97,6 +130,12 @@ class SecuredRoundsIT {
             assertThat(new AuditLog(root.resolve("state"), "east").file())
                     .content()
                     .contains("the U-Net's weights", "send-weights\":\"true");
+            assertThat(log.toString())
+                    .contains("east: Rounds [activity=\"fine-tuning, round 1 of 2")
+                    .contains("north: Rounds [activity=\"skipping round 1 of 2")
+                    .doesNotContain("north: Rounds [activity=\"fine-tuning");
+            aFolderWithoutTheFinalModelIsNotTakenForIt(trainer.resolve("synthetic"));
+            theRecommendedUNetIsTheOneThatSegments(trainer.resolve("synthetic"));
 
             new GeneratorErasure(stack.link("operator"), root.resolve("state"), WEST, line -> {}, question -> false)
                     .eraseFrom(Optional.empty());
@@ -111,6 +150,71 @@ class SecuredRoundsIT {
                     .as("no site has scored the new mean")
                     .isEmpty();
         }
+    }
+
+    private void aFolderWithoutTheFinalModelIsNotTakenForIt(Path synthetic) throws IOException {
+        Path partial = Files.createDirectory(root.resolve("partial"));
+        for (String name : List.of(ModelFiles.NETWORK, ModelFiles.OWN)) {
+            Files.copy(modelsOf(NORTH).resolve(name), partial.resolve(name));
+        }
+        Path out = root.resolve("partial-evaluation");
+
+        assertThat(evaluate(synthetic, partial, out))
+                .contains("holds the U-Net from synthetic images only", ModelFiles.NOT_FINE_TUNED)
+                .doesNotContain("FedAvg");
+        assertThat(out.resolve("results/unets/final-seed1.safetensors")).doesNotExist();
+        assertThat(segment(partial)).contains("holds the U-Net from synthetic images only", ModelFiles.NOT_FINE_TUNED);
+    }
+
+    private void theRecommendedUNetIsTheOneThatSegments(Path synthetic) {
+        Path out = root.resolve("evaluation");
+
+        assertThat(evaluate(synthetic, modelsOf(NORTH), out))
+                .contains("is from run run, and holds the final model", "We recommend the adapted final model")
+                .doesNotContain("“both”", "“Both”", "fedavg");
+        assertThat(out.resolve("utility.csv")).content().contains("final - own", "adapted - own");
+        assertThat(segment(out)).contains("holds the adapted final model").doesNotContain(ModelFiles.NOT_FINE_TUNED);
+    }
+
+    private String evaluate(Path synthetic, Path weights, Path out) {
+        return printedBy(
+                "evaluate",
+                "--synthetic=" + synthetic,
+                "--data=" + root.resolve("images/north"),
+                "--state=" + root.resolve("state"),
+                "--weights=" + weights,
+                "--out=" + out,
+                "--segmentation-steps=3",
+                "--accept=all");
+    }
+
+    private String segment(Path weights) {
+        return printedBy(
+                "segment",
+                "--predict=" + root.resolve("images/north/images/0000.png"),
+                "--weights=" + weights,
+                "--out=" + root.resolve("masks").resolve(weights.getFileName()));
+    }
+
+    /** Runs a command that must succeed. */
+    private static String printedBy(String... arguments) {
+        PrintStream console = System.out;
+        var printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            int code = Asyndgan.commandLine(arguments[0])
+                    .setErr(new PrintWriter(printed, true, StandardCharsets.UTF_8))
+                    .execute(arguments);
+            String text = printed.toString(StandardCharsets.UTF_8);
+            assertThat(code).as("%s", text).isZero();
+            return text;
+        } finally {
+            System.setOut(console);
+        }
+    }
+
+    private Path modelsOf(SiteId site) {
+        return ModelFiles.ofSite(root.resolve("state"), RUN.name(), site.slug());
     }
 
     private static FloatTensor model(Path folder) throws IOException {
