@@ -9,8 +9,7 @@
   <description>One site, a Micronaut application</description>
 
   <properties>
-    <!-- These tests spend most of their time in a few loops over pixels, for which the C2 compiler pays off. -->
-    <tests.compiler>-XX:Tier4InvocationThreshold=500000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=4000000</tests.compiler>
+    <tests.compiler>${tests.late-compiler}</tests.compiler>
     <forkCount>${tests.forks}</forkCount>
   </properties>
 

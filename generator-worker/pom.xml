@@ -8,6 +8,10 @@
   <name>AsynDGAN generator-worker</name>
   <description>The central generator, a Micronaut application</description>
 
+  <properties>
+    <tests.compiler>${tests.late-compiler}</tests.compiler>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>runtime</artifactId></dependency>
 
