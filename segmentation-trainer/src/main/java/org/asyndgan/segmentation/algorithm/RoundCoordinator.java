@@ -32,8 +32,8 @@ public final class RoundCoordinator {
     /** The share of the synthetic weights in the start if the data set is poor; the rest is random (Ash and Adams 2020). */
     private static final double SHRUNK_SHARE = 0.3;
 
-    /** An update may lower the mean's Dice on the synthetic images by this much. In the demo, an honest one has reached 0.026. */
-    private static final double MAX_HARM = 0.03;
+    /** By how much reversing an update may raise the mean's Dice on the synthetic images. In the demo, an honest one has reached 0.010. */
+    private static final double MAX_HARM = 0.015;
 
     private final RunSettings run;
     private final TrainerRoundLog log;
@@ -236,19 +236,20 @@ public final class RoundCoordinator {
     }
 
     /**
-     * Leaves out the update without which the mean segments the synthetic images best, if the gain matters. Lengths and
-     * angles cannot show a negated change, because the honest changes of unlike sites are nearly orthogonal.
+     * Leaves out the update whose reversal makes the mean segment the synthetic images best, if the gain matters. Lengths
+     * and angles cannot show a negated change, because the honest changes of unlike sites are nearly orthogonal. Nor can a
+     * mean without the update, which forgets that site's style in any case.
      */
     private void leaveOutHarmful(Map<SiteId, RoundReply.Update> updates) {
         double withAll = diceOfMean(updates);
         double best = withAll + MAX_HARM;
         Optional<SiteId> harmful = Optional.empty();
         for (SiteId site : updates.keySet()) {
-            Map<SiteId, RoundReply.Update> others = new TreeMap<>(updates);
-            others.remove(site);
-            double without = diceOfMean(others);
-            if (without > best) {
-                best = without;
+            Map<SiteId, RoundReply.Update> withReversed = new TreeMap<>(updates);
+            withReversed.put(site, reversed(updates.get(site)));
+            double dice = diceOfMean(withReversed);
+            if (dice > best) {
+                best = dice;
                 harmful = Optional.of(site);
             }
         }
@@ -258,10 +259,15 @@ public final class RoundCoordinator {
                     harmful.get(),
                     String.format(
                             Locale.ROOT,
-                            "are left out, because they lower the mean's Dice on the synthetic images from %.3f to %.3f.",
-                            best,
-                            withAll));
+                            "are left out, because reversing their change raises the mean's Dice on the synthetic images from %.3f to %.3f.",
+                            withAll,
+                            best));
         }
+    }
+
+    private RoundReply.Update reversed(RoundReply.Update update) {
+        return new RoundReply.Update(
+                update.patients(), current.weights().times(2).plus(-1, update.weights()));
     }
 
     private double diceOfMean(Map<SiteId, RoundReply.Update> updates) {

@@ -131,9 +131,9 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
         assertThat(warnings).singleElement().asString().contains("site c in round 1", "clipped");
     }
 
-    /** The mean's change is 4 / 3 with site c, 4 without it, and (4 + 4 + 1) / 3 with its substitute. */
+    /** The mean's change is 4 / 3 with site c, 4 with its reversal, and (4 + 4 + 1) / 3 with its substitute. */
     @ParameterizedTest
-    @CsvSource({"0.8, 0.02, 3, 1", "0.8, 0.01, 1.333, 0", "0.1, 0.02, 1.333, 0"})
+    @CsvSource({"0.8, 0.02, 3, 1", "0.8, 0.005, 1.333, 0", "0.1, 0.02, 1.333, 0"})
     void leavesOutAnUpdateThatHarmsTheSyntheticDiceUnlessTheDataSetIsPoor(
             double siteDice, double slope, double expected, int reports) {
         members.put(C, 30);
@@ -146,6 +146,19 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
 
         assertThat(change() - before).isCloseTo(expected, within(0.01));
         assertThat(warnings).hasSize(reports).allMatch(warning -> warning.contains("site c in round 1 are left out"));
+    }
+
+    @Test
+    void keepsAnUpdateThatOnlyHelpsLessThanTheOthers() {
+        members.put(C, 30);
+        dicePerUnit = 0.1;
+        validate(0.8);
+        update(A, 10, 4);
+        update(B, 10, 4);
+        update(C, 10, 1);
+
+        assertThat(change()).isCloseTo(3, within(0.01));
+        assertThat(warnings).isEmpty();
     }
 
     @Test
