@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.asyndgan.protocol.SiteScore;
 
 /**
@@ -103,7 +102,8 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
     }
 
     private static double median(List<SiteScore> scores, ToDoubleFunction<SiteScore> value) {
-        return new Median().evaluate(scores.stream().mapToDouble(value).toArray());
+        double[] sorted = scores.stream().mapToDouble(value).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
     private String whyUnvalidated() {

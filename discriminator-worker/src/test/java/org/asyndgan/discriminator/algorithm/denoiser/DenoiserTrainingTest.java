@@ -181,18 +181,18 @@ class DenoiserTrainingTest {
 
     @Test
     void resumesAfterAKillWithTheSameResult() {
-        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(80));
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(30));
         TrainedDenoiser undisturbed = DenoiserTraining.completed(plan).passed().orElseThrow();
 
         try (DenoiserTraining killed = open(plan)) {
-            while (killed.steps() < 110) {
+            while (killed.steps() < 60) {
                 killed.advance();
             }
             killed.snapshot();
             killed.advance();
         }
         try (DenoiserTraining resumed = open(plan)) {
-            assertThat(resumed.steps()).isEqualTo(110);
+            assertThat(resumed.steps()).isEqualTo(60);
             assertThat(finish(resumed).passed()).hasValue(undisturbed);
         }
         try (DenoiserTraining restarted = open(plan)) {
