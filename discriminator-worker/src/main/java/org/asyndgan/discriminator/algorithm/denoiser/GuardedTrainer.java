@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -28,8 +29,11 @@ final class GuardedTrainer implements AutoCloseable {
     private static final int FIRST_CHECK = 100;
     private static final int CHECKPOINTS_PER_CHECK = 4;
 
-    /** A pre-trained network can memorise a few patients before the first regular checkpoint. */
-    private static final int EARLIEST_CHECKPOINT = 12;
+    /**
+     * A pre-trained network can memorise a few patients before the first regular checkpoint. The style check rejects the
+     * weights of step 1, but they let a small site take part in a trial with {@code draft.unchecked}.
+     */
+    private static final Set<Long> EARLY_CHECKPOINTS = Set.of(1L, 12L);
 
     /** The largest fraction of one half's images that may resemble an image of the other. */
     private static final double MAX_RESEMBLING = 0.2;
@@ -104,7 +108,7 @@ final class GuardedTrainer implements AutoCloseable {
         }
         isStopped = ++steps == maxSteps;
         long interval = FIRST_CHECK * Math.max(1, Long.highestOneBit((steps - 1) / FIRST_CHECK));
-        boolean isCheckpoint = steps == EARLIEST_CHECKPOINT || steps % (interval / CHECKPOINTS_PER_CHECK) == 0;
+        boolean isCheckpoint = EARLY_CHECKPOINTS.contains(steps) || steps % (interval / CHECKPOINTS_PER_CHECK) == 0;
         if (isStopped || (plan.guard().restrainsTraining() && isCheckpoint)) {
             checkpoints.put(
                     steps,

@@ -46,6 +46,7 @@ import org.slf4j.LoggerFactory;
 
 /** An operator's mishaps with real workers in a TLS federation. East is undisturbed, west loses its data, and north is late. */
 @Tag("long")
+@SuppressWarnings("FutureReturnValueIgnored") // some workers are only watched through the log
 class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
 
     private static final SiteId EAST = new SiteId("east");
@@ -59,7 +60,10 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
             .with(Map.of("segmentation.width", 4, "segmentation.depth", 1));
 
     private final Logger rootLogger = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+
+    @SuppressWarnings("JdkObsolete") // several threads append to it
     private final StringBuffer log = new StringBuffer();
+
     private final StopSignal stop = new StopSignal();
     private final List<CompletableFuture<Integer>> workers = new ArrayList<>();
     private SecuredStack stack;

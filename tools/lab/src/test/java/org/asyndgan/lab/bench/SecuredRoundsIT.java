@@ -76,6 +76,8 @@ class SecuredRoundsIT extends AppenderBase<ILoggingEvent> {
                     1));
 
     private final Logger rootLogger = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+
+    @SuppressWarnings("JdkObsolete") // several threads append to it
     private final StringBuffer log = new StringBuffer();
 
     @TempDir
