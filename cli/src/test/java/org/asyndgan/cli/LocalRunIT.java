@@ -102,7 +102,10 @@ class LocalRunIT {
         JsonNode own =
                 new ObjectMapper().readTree(out.resolve("report.json").toFile()).at("/utility/sites/0/ownPatients");
         assertThat(own.at("/both/value").isNumber()).isTrue();
-        assertThat(own).isEqualTo(report().at("/utility/sites/1/ownPatients"));
+        JsonNode ofRun = report().at("/utility/sites/1/ownPatients");
+        for (String row : List.of("patients", "own", "synthetic", "both", "syntheticMinusOwn", "bothMinusOwn")) {
+            assertThat(own.required(row)).as(row).isEqualTo(ofRun.required(row));
+        }
     }
 
     @Test
