@@ -90,8 +90,9 @@ public final class RoundsCommand implements Runnable {
             LocalData data = LocalData.of(folder);
             if (hostile.isPresent()) {
                 FloatTensor synthetic = weightsIn(trainer.resolve(ModelFiles.NETWORK), run);
-                var trial = new HostileTrial(
-                        RepeatedRounds.withRounds(run), data, synthetic, new SyntheticReference(run, samples), result);
+                RunSettings withRounds = RepeatedRounds.withRounds(run);
+                var reference = new SyntheticReference(withRounds, samples);
+                var trial = new HostileTrial(withRounds, data, synthetic, reference, result);
                 screen.result(trial.table(indexOf(hostile.get(), data), screen)
                         .markdown()
                         .lines()
