@@ -30,8 +30,8 @@ final class GuardedTrainer implements AutoCloseable {
     private static final int CHECKPOINTS_PER_CHECK = 4;
 
     /**
-     * A pre-trained network can memorise a few patients before the first regular checkpoint. The style check rejects the
-     * weights of step 1, but they let a small site take part in a trial with {@code draft.unchecked}.
+     * A pre-trained network can memorise a few patients before the first regular checkpoint. The weights of step 1
+     * are unlikely to pass the style check, but they let a small site take part in a trial with {@code draft.unchecked}.
      */
     private static final Set<Long> EARLY_CHECKPOINTS = Set.of(1L, 12L);
 

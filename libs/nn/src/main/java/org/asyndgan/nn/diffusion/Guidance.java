@@ -19,7 +19,7 @@ public record Guidance(double strength) {
     /** What the draft network learns, for all data. */
     public static final Guidance DEFAULT = new Guidance(1.6);
 
-    /** What attacks try. The last spoils the images, but exaggerates what the denoiser remembers. None finds most on all data. */
+    /** The strengths that attacks try, because which one reveals most depends on the data. The last is far above ours. */
     public static final List<Guidance> OF_ATTACKS = List.of(NONE, DEFAULT, new Guidance(4));
 
     /**
