@@ -107,7 +107,7 @@
                         replace='\0 { "type" : "library", "group" : "io.confluent", "name" : "kafka-schema-registry-client", "version" : "${confluent.version}", "purl" : "pkg:maven/io.confluent/kafka-schema-registry-client@${confluent.version}" },'/>
                     <copy todir="${dist.folder}" overwrite="true">
                       <fileset dir="${root}" includes="asyndgan,*.md,LICENSE,NOTICE,CITATION.cff,docs/**,schemas/README.md,infra/monai/*,infra/pytorch/*,infra/helm/**,infra/systemd/*,infra/sni/*,infra/managed/*,samples/nuclei/**,samples/README.md"/>
-                      <fileset dir="${root}/tools/local-stack/target" includes="registry/**"/>
+                      <fileset dir="${root}/libs/local-stack/target" includes="registry/**"/>
                       <fileset dir="${project.build.directory}" includes="sbom.json"/>
                     </copy>
                     <copy todir="${dist.folder}/lib" overwrite="true" file="${project.build.directory}/cli-${project.version}.jar"/>

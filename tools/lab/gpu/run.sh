@@ -52,7 +52,7 @@ pack() {
   mkdir -p "$folder/lib/engine" "$folder/samples"
   cp -r "$home/libs/nn/target/test-classes" "$folder/tests"
   cp -r "$home"/samples/nuclei/*/ "$folder/samples/"
-  cp -r "$home/tools/local-stack/target/registry" "$folder/registry"
+  cp -r "$home/libs/local-stack/target/registry" "$folder/registry"
   cp "$home/asyndgan" "$here/run.sh" "$here/check.py" "$folder/"
   for jar in "$(ls -t "$home"/tools/lab/target/lab-*.jar | sed -n 1p)" \
     $(tr ':' ' ' <"$home/tools/lab/target/class-path$build"); do

@@ -12,7 +12,7 @@ import org.asyndgan.base.ErrorCode;
 /**
  * Locates the unpacked registry distribution.
  *
- * <p>The build unpacks it into {@code tools/local-stack/target/registry}; an installation may have it as {@code registry}
+ * <p>The build unpacks it into {@code libs/local-stack/target/registry}; an installation may have it as {@code registry}
  * next to its jar folder. The search proceeds upwards from the location of this class.
  */
 final class RegistryHome {
@@ -54,7 +54,7 @@ final class RegistryHome {
     private static Optional<Path> runnerAbove(Path start) {
         return Stream.iterate(start.getParent(), folder -> folder != null, Path::getParent)
                 .flatMap(folder ->
-                        Stream.of(folder.resolve("registry"), folder.resolve("tools/local-stack/target/registry")))
+                        Stream.of(folder.resolve("registry"), folder.resolve("libs/local-stack/target/registry")))
                 .flatMap(folder -> runnerIn(folder).stream())
                 .findFirst();
     }
