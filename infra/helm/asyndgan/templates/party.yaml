@@ -2,12 +2,6 @@
 {{- $party := .Values.party }}
 {{- $labels := dict "app.kubernetes.io/name" .Chart.Name "app.kubernetes.io/instance" $name | toJson }}
 
-{{- range concat (keys .Values) (keys (default (dict) .Values.flags)) }}
-  {{- if hasPrefix "privacy-" . }}
-    {{- fail (printf "%s is for differential privacy, which has been removed because it gave no usable data. Read docs/privacy.md, and remove the value only if the data may be used without a formal guarantee. (ADG-426)" .) }}
-  {{- end }}
-{{- end }}
-
 {{- /* The party's writable volumes, and the flags that the chart sets. */}}
 {{- $volumes := dict }}
 {{- $flags := dict "kit" "/kit" "http-port" 8080 }}

@@ -12,7 +12,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.JvmErrors;
 import org.asyndgan.cli.dataset.Versions;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.runtime.setting.SettingsException;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -108,13 +107,6 @@ public final class Asyndgan implements Runnable {
 
     private static int reportUsageError(ParameterException error, String[] arguments) {
         CommandLine command = error.getCommandLine();
-        if (error instanceof UnmatchedArgumentException unknown) {
-            for (String argument : unknown.getUnmatched()) {
-                if (argument.startsWith("--privacy-")) {
-                    return reportFailure(SettingsException.privacyRemoved(argument), command.getErr()::println);
-                }
-            }
-        }
         command.getErr().println(error.getMessage());
         UnmatchedArgumentException.printSuggestions(error, command.getErr());
         command.getErr()

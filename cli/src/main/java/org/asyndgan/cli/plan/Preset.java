@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.setting.SettingsException;
 
 /** The sizes of a run's networks and the lengths of its stages. Each preset is a partial run file among the resources. */
 public enum Preset {
@@ -27,9 +26,6 @@ public enum Preset {
 
     /** Returns the preset with a name such as {@code paper-brain}, or throws {@link IllegalArgumentException}. */
     public static Preset named(String name) {
-        if (name.equals("private")) {
-            throw SettingsException.privacyRemoved("--preset private");
-        }
         List<String> names = Stream.of(values()).map(Preset::toString).toList();
         if (!names.contains(name)) {
             throw new IllegalArgumentException(

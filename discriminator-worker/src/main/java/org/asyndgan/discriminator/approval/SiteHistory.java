@@ -45,7 +45,6 @@ public final class SiteHistory {
     private final Map<String, Map<String, String>> replied = new HashMap<>();
     private final Map<String, String> denoisers = new HashMap<>();
 
-    private final Set<String> namesWithDifferentialPrivacy = new HashSet<>();
 
     /** The two latest distinct reviews that were approved, latest first. */
     private final List<AuditEntry> approvedReviews = new ArrayList<>();
@@ -130,9 +129,6 @@ public final class SiteHistory {
         }
         run.approval = Optional.of(approval);
         approvedTerms.put(approval.sha256(), approval.details());
-        if (approval.details().containsKey("asyndgan.site.privacy-epsilon")) {
-            namesWithDifferentialPrivacy.add(approval.run());
-        }
         run.decision = describe(approval);
         approvedReviews.removeIf(earlier -> hasSameTerms(earlier, run.seen));
         approvedReviews.add(0, run.seen);
@@ -221,11 +217,6 @@ public final class SiteHistory {
     /** The terms of a run file's latest approval, even if that has ended; empty if it was never approved. */
     public synchronized Optional<Map<String, String>> approvedTerms(String sha256) {
         return Optional.ofNullable(approvedTerms.get(sha256));
-    }
-
-    /** Whether an earlier version approved a run with differential privacy. It goes by name, because the file's hash changes with the version. */
-    public synchronized boolean wasApprovedWithDifferentialPrivacy(String name) {
-        return namesWithDifferentialPrivacy.contains(name);
     }
 
     /** The terms of the latest approval of each run file. */

@@ -89,7 +89,6 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
     @Override
     public Review review(RunSettings run) {
         try {
-            requireNoEarlierPrivacy(run);
             policy.check(run);
             requireNetworksFit(run);
             Review review = reviewFiles(run);
@@ -101,7 +100,6 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             CodedException error = filter.redactCoded(detailed);
             Participation participation =
                     switch (error.code()) {
-                        case PRIVACY_REMOVED -> Participation.failed(error.code());
                         case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
                             new Participation(ParticipationState.DECLINED, error.getMessage());
                         default -> cannotLoad(run, error.code());
@@ -133,16 +131,6 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             run.requireNetworksFit();
         } catch (IllegalArgumentException e) {
             throw new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
-        }
-    }
-
-    /** An automatic approval would otherwise continue such a run without the protection that was agreed to. */
-    private void requireNoEarlierPrivacy(RunSettings run) {
-        if (decisions.log().history().wasApprovedWithDifferentialPrivacy(run.name())) {
-            throw new CodedException(
-                    ErrorCode.PRIVACY_REMOVED,
-                    "The run was approved with differential privacy, which has been removed, so the site does not"
-                            + " continue it. Decline the run, and read docs/privacy.md before you approve one with another name.");
         }
     }
 

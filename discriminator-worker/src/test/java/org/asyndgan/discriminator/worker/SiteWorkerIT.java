@@ -401,28 +401,6 @@ class SiteWorkerIT {
     }
 
     @Test
-    void neverContinuesARunThatWasApprovedWithDifferentialPrivacy() throws IOException {
-        RunSettings run = open(RUN);
-        Files.createDirectories(folder.resolve("state"));
-        // An earlier version had other settings, and so another hash for the same run.
-        for (AuditEvent event : List.of(AuditEvent.SEEN, AuditEvent.AUTO_APPROVED)) {
-            person().log()
-                    .append(AuditEntry.of(event, AuditEntry.WORKER, "")
-                            .about(run.name(), SiteDecisions.sha256(run.with("seed", run.seed() + 1)))
-                            .withDetails(Map.of("asyndgan.site.privacy-epsilon", "8.0"))
-                            .withRunFile(run.toJson()));
-        }
-
-        Started site = start(Map.of());
-        site.until(() -> !presences(run).isEmpty());
-        site.stop();
-
-        assertThat(presences(run)).containsOnly(ParticipationState.FAILED);
-        assertThat(manifests(run).toString()).contains("ADG-426");
-        assertThat(read(link.topics(run).masks(MERCY))).isEmpty();
-    }
-
-    @Test
     void aPurgeIsRefusedWhileTheWorkerRunsAndLaterLeavesOnlyTheRecords() throws IOException {
         Path state = folder.resolve("state");
         DiscriminatorWorker.dryRun(

@@ -63,8 +63,7 @@ final class KnownSettings {
     /**
      * Checks a source that may also contain the settings of other programs.
      *
-     * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty, ADG-426 if it asks for
-     *     differential privacy
+     * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty
      */
     static void require(PropertySource source) {
         boolean isEnvironment = source.getConvention() == PropertyConvention.ENVIRONMENT_VARIABLE;
@@ -84,9 +83,6 @@ final class KnownSettings {
         if (mapPrefixes.stream().anyMatch(name::startsWith)) {
             return;
         }
-        if (asVariable(name).contains("PRIVACY")) {
-            throw SettingsException.privacyRemoved(name);
-        }
         String withoutIndex = name.replaceFirst("\\[\\d+]$", "");
         boolean isElement = Collection.class.isAssignableFrom(types.getOrDefault(withoutIndex, Object.class));
         if (!types.containsKey(name) && !isElement) {
@@ -102,7 +98,7 @@ final class KnownSettings {
         String variable = asVariable(name);
         boolean lacksRoot =
                 variable.split("_", -1).length >= 3 && VARIABLES.types.containsKey(asVariable(ROOT + "." + name));
-        return hasRoot(variable) || lacksRoot || variable.startsWith("SITE_PRIVACY_");
+        return hasRoot(variable) || lacksRoot;
     }
 
     private static boolean hasRoot(String variable) {

@@ -48,16 +48,6 @@ public final class SettingsException extends CodedException {
                 null);
     }
 
-    /** Reports a setting, flag or preset with which an earlier version used differential privacy. */
-    public static SettingsException privacyRemoved(String setting) {
-        return new SettingsException(
-                ErrorCode.PRIVACY_REMOVED,
-                setting + " is for differential privacy, which has been removed because it gave no usable data."
-                        + " Nothing was started, so that no site runs without a protection that it expects. Read docs/privacy.md,"
-                        + " and remove the setting only if the data may be used without a formal guarantee.",
-                null);
-    }
-
     static SettingsException empty(String setting) {
         return new SettingsException(
                 ErrorCode.SETTING_EMPTY,
