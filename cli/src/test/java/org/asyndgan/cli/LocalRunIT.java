@@ -9,28 +9,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.hospital.KnownSplit;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.network.SafeTensors;
-import org.asyndgan.nn.network.StateDictionary;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Resumes a local run, exports its weights, starts another run from them and replays it. */
+/** Resumes a local run, exports its weights, and replays another. */
 @Tag("long")
 @Tag("smoke")
 class LocalRunIT {
@@ -125,40 +119,13 @@ class LocalRunIT {
     }
 
     @Test
-    void anotherRunBeginsWithExportedWeightsIsScoredAndReplaysWithoutTheirFile() throws IOException {
-        Path generator = export("generator");
-        Path segmenter = export("segmenter");
-
-        tiny.train(
-                "second",
-                "--no-baselines",
-                "--accept=all",
-                "--no-live",
-                "--initial-weights=" + generator,
-                "--set=asyndgan.segmenter.initial-weights=" + segmenter);
+    void aRunWithoutBaselinesIsScoredAndReplays() throws IOException {
+        tiny.train("second", "--no-baselines", "--accept=all", "--no-live");
 
         RunFolder second = RunFolder.existing(tiny.runs(), "second");
-        Path copy = second.stateOf("generator").resolve("initial.safetensors");
-        assertThat(SafeTensors.read(copy)).isEqualTo(SafeTensors.read(generator));
-        assertThat(SafeTensors.read(second.stateOf("segmenter").resolve("initial.safetensors")))
-                .isEqualTo(SafeTensors.read(segmenter));
-        assertThat(SyntheticFolder.of(second.path()).path().resolve("README.md"))
-                .content()
-                .contains("weights from an earlier run", "10 steps in total");
-        Path again = folder.resolve("again.safetensors");
-        TinyTraining.succeed("export", "--state=" + second.stateOf("generator"), "--out=" + again);
-        assertThat(NetworkFile.read(again).origin())
-                .extracting(WeightsOrigin::complete, WeightsOrigin::runs, WeightsOrigin::steps)
-                .containsExactly(true, 2, 20L);
+        assertThat(scoresIn(second.path())).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final");
         assertThatAHospitalScoresItAlsoAfterARestart(second);
-
-        Files.delete(generator);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
-        // The weights of the seed do not lead to the recorded ones.
-        try (Network seeded = CentralGenerator.network(second.run())) {
-            SafeTensors.write(copy, StateDictionary.of(seeded.parameters()), Map.of());
-        }
-        TinyTraining.refused("replay", "second", "--runs=" + tiny.runs());
     }
 
     @Test
@@ -216,12 +183,6 @@ class LocalRunIT {
             "--data=" + folder.resolve("data"),
             flag
         };
-    }
-
-    private static Path export(String role) {
-        Path file = folder.resolve(role + ".safetensors");
-        TinyTraining.succeed("export", "--state=" + first.stateOf(role), "--out=" + file);
-        return file;
     }
 
     private static Path score(String name) throws IOException {

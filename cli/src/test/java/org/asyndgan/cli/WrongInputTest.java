@@ -101,20 +101,6 @@ class WrongInputTest {
     }
 
     @Test
-    void initialWeightsThatAreMissing() {
-        Path file = folder.resolve("generator.safetensors");
-
-        Outcome result = run(
-                "train",
-                "--data=" + data,
-                "--run=first",
-                "--runs=" + folder.resolve("runs"),
-                "--initial-weights=" + file);
-
-        assertReported(result, 1, "--initial-weights", file.toString(), "ADG-616");
-    }
-
-    @Test
     void aRunNameThatCannotNameTopics() {
         assertThat(run("train", "--data=" + data, "--run=My Run", "--runs=" + folder.resolve("runs")))
                 .extracting(Outcome::exitCode)

@@ -129,14 +129,13 @@ public final class ExportCommand implements Runnable {
         SiteCode codes = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
         snapshot.sites().forEach(site -> metadata.put("site-code." + site.slug(), Arrays.toString(codes.of(site))));
         try (CaseRenderer networks = snapshot.open(average)) {
-            NetworkFile weights = networks.weights(metadata);
-            snapshot.origin().map(weights::withOrigin).orElse(weights).writeTo(out);
+            networks.weights(metadata).writeTo(out);
             report("generator", snapshot.step(), networks.network());
             if (networks.draft().isPresent()) {
                 spec.commandLine()
                         .getOut()
                         .println(
-                                "The file has the refiner and the draft network, for --initial-weights. `generate` also needs the sites' styles, which are in the finished run's "
+                                "The file has the refiner and the draft network. `generate` also needs the sites' styles, which are in the finished run's "
                                         + GeneratorFile.NAME + ".");
             }
         }

@@ -44,12 +44,6 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Checks only the steps after the generator's oldest usable snapshot; requires its --state.")
     private boolean fromSnapshot;
 
-    @Option(
-            names = "--initial-weights",
-            paramLabel = "FILE",
-            description = "The run's initial weights, if they are not in --state.")
-    private String initialWeights;
-
     @Mixin
     private final WorkerFlags flags = WorkerFlags.of();
 
@@ -59,12 +53,11 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!local.isGiven()) {
             GeneratorReplay.run(
                     flags.arguments(),
-                    initialWeights,
                     fromSnapshot,
                     spec.commandLine().getOut()::println);
             return 0;
         }
-        if (flags.isGiven(ComputeThreads.PROPERTY) || initialWeights != null) {
+        if (flags.isGiven(ComputeThreads.PROPERTY) ) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name

@@ -13,7 +13,6 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.evaluation.TextTable;
@@ -112,7 +111,6 @@ public record DataCard(
                 + " steps" + (origin.denoisers() > 0 ? ", first on the draft and then" : "")
                 + " against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
-                + origin.initialWeights().map(DataCard::initialWeights).orElse("")
                 + (origin.denoisers() > 0 && !run.draft().unchecked() ? STYLE_CHECK : "")
                 + origin.styleWarnings(run).stream()
                         .map(warning -> "\n\n" + warning)
@@ -312,17 +310,6 @@ public record DataCard(
             case BOTH -> "this data set and one site's real images";
             default -> set.label();
         };
-    }
-
-    private static String initialWeights(WeightsOrigin origin) {
-        if (origin.runs() == 0) {
-            return "\n\nTraining started from weights of unknown origin.";
-        }
-        return "\n\nTraining started from weights from "
-                + (origin.runs() == 1 ? "an earlier run with " : origin.runs() + " earlier runs with up to ")
-                + count(origin.sites(), "site") + " and " + origin.steps()
-                + " steps in total."
-                + (origin.complete() ? "" : " That training started from weights of unknown origin.");
     }
 
     private String copies(SampleOrigin origin) {

@@ -78,7 +78,7 @@ final class LocalOptions {
             names = "--set",
             paramLabel = "SETTING=VALUE",
             description = "Sets a worker property by its full name, such as asyndgan.site.send-real-scores=true.")
-    Map<String, String> properties = new LinkedHashMap<>();
+    private Map<String, String> properties = new LinkedHashMap<>();
 
     @Mixin
     private final LabelOptions labels = new LabelOptions();

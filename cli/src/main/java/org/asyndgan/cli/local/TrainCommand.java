@@ -4,10 +4,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.RunFlags;
-import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.Scoring;
-import org.asyndgan.runtime.InitialWeights;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,13 +31,6 @@ public final class TrainCommand implements Callable<Integer> {
             description = "Also scores each site's own images, alone and after pre-training on the synthetic ones.")
     private boolean comparesSites;
 
-    @Option(
-            names = "--initial-weights",
-            paramLabel = "FILE",
-            description =
-                    "Initial weights of the generator, from the export command (default: a pre-trained draft and a random refiner).")
-    private Path initialWeights;
-
     @Mixin
     private final LocalOptions options = new LocalOptions(/* isDemo= */ false);
 
@@ -50,12 +41,6 @@ public final class TrainCommand implements Callable<Integer> {
     public Integer call() {
         if (!flags.isGiven("name")) {
             throw new IllegalArgumentException("The run has no name; give one, such as --run first");
-        }
-        if (initialWeights != null) {
-            InitialWeights.requireReadable("--initial-weights", initialWeights);
-            options.properties.put(
-                    LocalSettings.INITIAL_WEIGHTS,
-                    initialWeights.toAbsolutePath().toString());
         }
         if (comparesSites && options.noBaselines) {
             throw new IllegalArgumentException(

@@ -14,9 +14,6 @@ import java.util.TreeMap;
  */
 public record LocalSettings(String data, List<String> labelMap, Scoring scoring, Map<String, String> properties) {
 
-    /** The property that names the generator's initial weights. */
-    public static final String INITIAL_WEIGHTS = "asyndgan.generator.initial-weights";
-
     public LocalSettings {
         data = Path.of(data).toAbsolutePath().normalize().toString();
         labelMap = List.copyOf(labelMap);

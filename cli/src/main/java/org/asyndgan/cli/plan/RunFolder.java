@@ -208,7 +208,7 @@ public record RunFolder(Path path) {
                         "Run " + name + " was started with " + setting + " " + saved.getOrDefault(setting, "unset")
                                 + ", not " + requested.getOrDefault(setting, "unset") + ", and its settings are fixed."
                                 + " Start a new one with --run " + freeName(path.getParent(), name) + " and without"
-                                + " --resume; --initial-weights continues from an exported generator.");
+                                + " --resume.");
             }
         }
     }

@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.Asyndgan;
@@ -102,7 +101,6 @@ class DatasetCommandIT {
                                 Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                                 0,
                                 0,
-                                Optional.empty(),
                                 List.of(),
                                 0,
                                 MaskComparison.NONE,

@@ -28,7 +28,6 @@ import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.SampleFile;
@@ -249,7 +248,6 @@ class SyntheticFolderTest {
                 Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                 clear,
                 alarmed,
-                Optional.empty(),
                 List.of(),
                 0,
                 MaskComparison.NONE,
@@ -269,7 +267,6 @@ class SyntheticFolderTest {
                 TestSamples.ORIGIN.shares(),
                 2,
                 1,
-                Optional.empty(),
                 withdrawals,
                 0,
                 MaskComparison.NONE,
@@ -296,7 +293,6 @@ class SyntheticFolderTest {
                 Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                 0,
                 0,
-                Optional.empty(),
                 List.of(),
                 0,
                 MaskComparison.NONE,
@@ -304,35 +300,6 @@ class SyntheticFolderTest {
                 List.of()));
 
         assertThat(card).contains("may still tell that it was used", "no bound", "Not evaluated");
-    }
-
-    @Test
-    void reportsTheInitialWeights() {
-        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 900);
-
-        assertThat(cardAfter(pilot))
-                .contains("an earlier run with 2 sites and 900 steps")
-                .doesNotContain("unknown");
-        assertThat(cardAfter(WeightsOrigin.UNKNOWN))
-                .contains("unknown origin", "no bound")
-                .doesNotContain("earlier run");
-        assertThat(cardAfter(WeightsOrigin.UNKNOWN.then(pilot).then(pilot)))
-                .contains("2 earlier runs", "1800 steps", "unknown origin");
-    }
-
-    private static String cardAfter(WeightsOrigin initial) {
-        var origin = new SampleOrigin(
-                7,
-                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
-                0,
-                0,
-                Optional.of(initial),
-                List.of(),
-                0,
-                MaskComparison.NONE,
-                /* denoisers= */ 0,
-                List.of());
-        return card(origin);
     }
 
     @Test

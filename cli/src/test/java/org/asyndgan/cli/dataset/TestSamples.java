@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
@@ -28,7 +27,6 @@ public final class TestSamples {
             Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
             0,
             0,
-            Optional.empty(),
             List.of(),
             0,
             MaskComparison.NONE,

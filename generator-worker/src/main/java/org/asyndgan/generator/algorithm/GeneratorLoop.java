@@ -356,7 +356,7 @@ public final class GeneratorLoop {
                     ErrorCode.CHECKSUM_MISMATCH,
                     "The run began with weights of checksum " + Long.toHexString(record.checksum())
                             + ", but this generator begins with " + Long.toHexString(generator.checksum())
-                            + ". Start it with the --initial-weights that the run began with.");
+                            + ". Start it with the version that the run began with.");
         }
     }
 

@@ -24,12 +24,6 @@ public record GeneratorProperties(
                 @Nullable
                 List<String> without,
         @Flag(
-                        label = "FILE",
-                        value =
-                                "Initial weights, as written by export. Default: a pre-trained draft and a random refiner.")
-                @Nullable
-                String initialWeights,
-        @Flag(
                         label = "DIR",
                         value =
                                 "Folder for the generator file, with one subfolder per run. Must be outside the state folder."

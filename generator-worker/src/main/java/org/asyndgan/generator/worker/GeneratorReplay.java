@@ -19,7 +19,6 @@ import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runtime.InitialWeights;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 import org.asyndgan.runtime.setting.EngineProperties;
@@ -43,21 +42,20 @@ public final class GeneratorReplay {
     /**
      * Replays the named run, or else the latest one, whether or not it has finished. Writes nothing.
      *
-     * @param initialWeights the run's initial weights file; null if it had none or the state folder has a copy
      * @param fromSnapshot whether to start from the oldest snapshot in the state folder instead of step 0
      * @param lines receives the report
      * @throws CodedException ADG-320 if the weights differ, ADG-324 if another engine computed some steps, ADG-326
      *     if the log no longer allows a replay from step 0 and {@code fromSnapshot} is false
      */
     public static void run(
-            WorkerArguments arguments, String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
+            WorkerArguments arguments, boolean fromSnapshot, Consumer<String> lines) {
         Settings.withBean("replay", arguments, GeneratorReplay.class, replay -> {
-            replay.replay(initialWeights, fromSnapshot, lines);
+            replay.replay(fromSnapshot, lines);
             return null;
         });
     }
 
-    private void replay(String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
+    private void replay(boolean fromSnapshot, Consumer<String> lines) {
         try (Resources resources = new Resources()) {
             RunCatalog catalog = resources.add(new RunCatalog(link));
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
@@ -65,12 +63,10 @@ public final class GeneratorReplay {
 
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
             Network network = resources.add(CentralGenerator.network(run));
-            InitialWeights initial = InitialWeights.lookedUpIn(state, GeneratorWorker.WEIGHTS_FLAG, initialWeights);
-            initial.assignTo(network.parameters(), GeneratorWorker.SHAPE_SETTINGS);
 
             JournalReader journal = resources.add(new JournalReader(link, run));
             SnapshotFolder snapshots = new SnapshotFolder(state, TrainingIdentity.of(run, GeneratorWorker.NAME), lines);
-            CentralGenerator generator = resources.add(CentralGenerator.of(run, network, initial.file()));
+            CentralGenerator generator = resources.add(CentralGenerator.of(run, network));
             GeneratorErasure.erasedSites(link, run, state, Set.of()).forEach(generator::erase);
             Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
             resources.add(generator.masks().storeIn(scratch));
@@ -121,9 +117,7 @@ public final class GeneratorReplay {
             throw new CodedException(
                     ErrorCode.REPLAY_DIFFERS,
                     "The replay of run " + run + " diverged from the journal at step " + step
-                            + ". Use the same "
-                            + (step == 0 ? "--initial-weights" : "version, machine type and --threads")
-                            + " as the original run.");
+                            + ". Use the same version, machine type and --threads as the original run.");
         });
     }
 }

@@ -30,7 +30,6 @@ import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.runtime.InitialWeights;
 import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.Worker;
@@ -49,9 +48,6 @@ import org.asyndgan.runtime.setting.WorkerProperties;
 public final class GeneratorWorker implements WorkerRole {
 
     static final String NAME = "generator";
-    static final String WEIGHTS_FLAG = "--initial-weights";
-    static final String SHAPE_SETTINGS =
-            "generator.width, generator.blocks, generator.siteCode, image.channels and image.labels";
 
     /** The errors which mean that neither the snapshots nor the log lead to the run's last step. */
     private static final Set<ErrorCode> LOSSES =
@@ -188,12 +184,6 @@ public final class GeneratorWorker implements WorkerRole {
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
-        if (properties.initialWeights() != null) {
-            try (Network network = CentralGenerator.network(run)) {
-                InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())
-                        .assignTo(network.parameters(), SHAPE_SETTINGS);
-            }
-        }
         return run;
     }
 
@@ -251,9 +241,7 @@ public final class GeneratorWorker implements WorkerRole {
         RunTask recover() {
             Path state = context.state();
             Network network = context.own(CentralGenerator.network(run));
-            InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
-            initial.assignTo(network.parameters(), SHAPE_SETTINGS);
-            CentralGenerator generator = context.own(CentralGenerator.of(run, network, initial.file()));
+            CentralGenerator generator = context.own(CentralGenerator.of(run, network));
             context.own(generator.masks().storeIn(state));
             TrainingIdentity identity = TrainingIdentity.of(run, NAME)
                     .with("checksum of the initial weights", Long.toHexString(generator.checksum()));

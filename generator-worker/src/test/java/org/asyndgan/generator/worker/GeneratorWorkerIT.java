@@ -135,16 +135,16 @@ class GeneratorWorkerIT {
         assertThat(samples()).hasSize(4);
 
         List<String> lines = new ArrayList<>();
-        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add);
+        GeneratorReplay.run(arguments(Map.of(), Map.of()), false, lines::add);
         assertThat(String.join("\n", lines))
                 .contains("steps 0 to 4", "4 folded", "0 lost")
                 .endsWith("equal at every step.");
 
         deleteFirstGradient();
-        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add))
+        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), false, lines::add))
                 .hasMessageContainingAll("ADG-326", "0 to 2", "--from-snapshot");
         lines.clear();
-        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, true, lines::add);
+        GeneratorReplay.run(arguments(Map.of(), Map.of()), true, lines::add);
         assertThat(String.join("\n", lines)).contains("steps 2 to 4").doesNotContain("every step");
     }
 
@@ -319,7 +319,7 @@ class GeneratorWorkerIT {
                 generator("one", Map.of("asyndgan.generator.without", "north,south", "asyndgan.threads", 2), Map.of()),
                 Worker.DONE);
 
-        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, line -> {}))
+        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), false, line -> {}))
                 .hasMessageContainingAll("cannot be verified bit for bit", "2 threads", "Steps 0 to", "ADG-324");
     }
 
@@ -418,9 +418,6 @@ class GeneratorWorkerIT {
     @Test
     void aRunThatCouldNotBeginIsNotAnnounced() {
         ends(generator("one", Map.of(SITES, "mercy"), Map.of("quorum", 2)), Worker.FAILED);
-        ends(
-                generator("one", Map.of(SITES, "mercy", "asyndgan.generator.initial-weights", "none"), TINY),
-                Worker.FAILED);
 
         ends(
                 generator("one", Map.of(SITES, "mercy", "asyndgan.generator.results", state + "/results"), TINY),

@@ -2,7 +2,6 @@ package org.asyndgan.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.mask.MaskComparison;
@@ -13,7 +12,6 @@ import org.asyndgan.imaging.mask.MaskComparison;
  * @param shares one entry for each site that the generator was trained with, at least 1; largest first, without names
  * @param sitesWithoutAlarm number of sites whose copy check was on throughout the run and raised no alarm
  * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
- * @param initialWeights provenance of the initial weights; empty if they were random
  * @param withdrawals the sites that are left out by their own decision, earliest first
  * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
  * @param masks how the new masks compare with the real ones
@@ -25,7 +23,6 @@ public record SampleOrigin(
         List<SiteShare> shares,
         int sitesWithoutAlarm,
         int sitesWithAlarm,
-        Optional<WeightsOrigin> initialWeights,
         List<Withdrawal> withdrawals,
         int revision,
         MaskComparison masks,

@@ -26,8 +26,6 @@ public record SegmenterProperties(
                 List<String> testFolders,
         @Flag(label = "RULE", value = "Remaps label values, such as 255=1. Use SITE:255=1 for a single site.") @Nullable
                 List<String> labelMap,
-        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Net. Default: random.") @Nullable
-                String initialWeights,
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,
         @Flag("Minutes to wait for the sites in each round, before going on without the late ones.")
                 @Bindable(defaultValue = "360")

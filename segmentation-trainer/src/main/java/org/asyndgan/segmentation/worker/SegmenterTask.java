@@ -31,7 +31,6 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.runtime.InitialWeights;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -76,7 +75,6 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private boolean isDone;
     private SnapshotSchedule snapshots;
-    private Optional<String> initialWeights;
 
     /** Reads the test folders; call {@link #recover} next. */
     SegmenterTask(
@@ -118,14 +116,9 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         return state.resolve(SegmentationData.CACHE_FOLDER);
     }
 
-    /** Loads the U-Net's initial weights, then restores its latest snapshot. */
+    /** Restores the U-Net's latest snapshot. */
     void recover() {
-        initialWeights = InitialWeights.keptIn(state, "--initial-weights", properties.initialWeights())
-                .assignTo(
-                        training.parameters(),
-                        "segmentation.width, segmentation.depth, image.channels and image.labels");
         TrainingIdentity identity = TrainingIdentity.of(run, SegmentationTrainer.NAME)
-                .with("initial weights", initialWeights.orElse("random"))
                 .with(REVISION, revision())
                 .with("label map", properties.labelMap())
                 .with("validation samples", real.validation().size());
@@ -252,7 +245,6 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private void save(TrainingSet set, SegmentationTraining uNet, String networkFile, String scoreFile) {
         Map<String, String> metadata = new TreeMap<>();
-        initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
         write(networkFile, uNet.file(set.kind(), metadata)::writeTo);
         if (!test.sites().isEmpty()) {
             UNetScore score = uNet.score(set, test);

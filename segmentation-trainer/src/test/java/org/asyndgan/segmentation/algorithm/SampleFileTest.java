@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.RandomAccess;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -85,7 +84,6 @@ class SampleFileTest {
                         Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                         0,
                         0,
-                        Optional.empty(),
                         List.of(),
                         0,
                         MaskComparison.NONE,

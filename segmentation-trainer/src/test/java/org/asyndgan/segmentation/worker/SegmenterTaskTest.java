@@ -269,7 +269,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void readsNoTrainingCases() {
-        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, null, 1);
+        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, 1);
         RunSettings run = RUN.with("image.channels", Modality.RGB);
         SegmentationData scoredOn =
                 TestFolders.read(run, TestFolders.find(run, properties), properties, folder.resolve("cache"));
@@ -281,7 +281,7 @@ class SegmenterTaskTest implements SampleInbox {
     @Test
     void refusesTwoSitesOfOneName() {
         String data = folder.resolve("data").toString();
-        var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, null, 1);
+        var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, 1);
 
         assertThatThrownBy(() ->
                         TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, folder.resolve("cache")))
@@ -290,7 +290,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void refusesAMissingFolderBeforeThereIsARun() {
-        var properties = new SegmenterProperties(List.of("nowhere"), null, null, null, 1);
+        var properties = new SegmenterProperties(List.of("nowhere"), null, null, 1);
         var worker = new WorkerProperties(null, "state", 0, false);
         var link = LinkSettings.plain("127.0.0.1:1", "http://127.0.0.1:1");
 
@@ -327,7 +327,7 @@ class SegmenterTaskTest implements SampleInbox {
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(testFolders, null, null, null, 1),
+                new SegmenterProperties(testFolders, null, null, 1),
                 folder.resolve(state),
                 this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),
@@ -372,7 +372,6 @@ class SegmenterTaskTest implements SampleInbox {
                         Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                         0,
                         0,
-                        Optional.empty(),
                         List.of(),
                         revision,
                         MaskComparison.NONE,

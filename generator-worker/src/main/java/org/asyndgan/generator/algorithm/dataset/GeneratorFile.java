@@ -23,7 +23,6 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.SnapshotException;
@@ -71,8 +70,8 @@ public record GeneratorFile(
             while (file.metadata().containsKey(EXAMPLE + examples.size())) {
                 examples.add(StateJson.read(file.metadata().get(EXAMPLE + examples.size()), Example.class));
             }
-            if (examples.isEmpty() || file.origin().equals(WeightsOrigin.UNKNOWN)) {
-                throw new IOException("it is incomplete, or its weights do not match their checksum");
+            if (examples.isEmpty() ) {
+                throw new IOException("it is incomplete");
             }
             return new GeneratorFile(
                     RunSettings.fromJson(contents.run()),
@@ -106,7 +105,6 @@ public record GeneratorFile(
                         origin.shares(),
                         origin.sitesWithoutAlarm(),
                         origin.sitesWithAlarm(),
-                        origin.initialWeights().orElse(null),
                         origin.withdrawals(),
                         origin.denoisers(),
                         origin.unlearntClasses(),
@@ -165,7 +163,6 @@ public record GeneratorFile(
             List<SiteShare> shares,
             int sitesWithoutAlarm,
             int sitesWithAlarm,
-            WeightsOrigin initialWeightsOrNull,
             List<Withdrawal> withdrawals,
             int denoisers,
             List<Integer> unlearntClasses,
@@ -178,7 +175,6 @@ public record GeneratorFile(
                     shares,
                     sitesWithoutAlarm,
                     sitesWithAlarm,
-                    Optional.ofNullable(initialWeightsOrNull),
                     withdrawals,
                     0,
                     MaskComparison.NONE,

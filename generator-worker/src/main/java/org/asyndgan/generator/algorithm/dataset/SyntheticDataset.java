@@ -134,7 +134,6 @@ public final class SyntheticDataset {
                         .toList(),
                 count(CopyCheckStatus.NO_ALARM),
                 count(CopyCheckStatus.ALARM),
-                generator.initialOrigin(),
                 withdrawals(),
                 generator.state().revision(),
                 plan.comparison(),

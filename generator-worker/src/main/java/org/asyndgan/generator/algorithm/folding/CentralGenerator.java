@@ -12,9 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
 import org.asyndgan.generator.algorithm.folding.AdversarialTraining.Row;
@@ -32,7 +30,6 @@ import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
-import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.Fold;
@@ -44,7 +41,6 @@ import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticBatch;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.port.RunLog;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.Snapshot;
@@ -60,7 +56,6 @@ public final class CentralGenerator implements AutoCloseable {
 
     private final RunSettings run;
     private final MaskLibrary masks;
-    private final Optional<NetworkFile> initialWeights;
     private final long initialChecksum;
     private final AdversarialTraining adversarial;
     private final Optional<Drafts> drafts;
@@ -73,19 +68,8 @@ public final class CentralGenerator implements AutoCloseable {
 
     /** The network must have the inputs and outputs of the run's generator. The caller closes it. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
-        this(run, network, optimizer, Optional.empty());
-    }
-
-    /**
-     * Creates a generator, possibly from pretrained weights.
-     *
-     * @param initialWeights the file from which the caller has loaded the network; its draft is loaded here
-     */
-    public CentralGenerator(
-            RunSettings run, Network network, Optimizer optimizer, Optional<NetworkFile> initialWeights) {
         this.run = run;
         this.masks = new MaskLibrary(run);
-        this.initialWeights = initialWeights;
         this.adversarial = new AdversarialTraining(run, network, optimizer, this::rowsOf);
         this.initialChecksum = adversarial.checksum();
         this.drafts = run.draftSteps() > 0 ? Optional.of(new Drafts()) : Optional.empty();
@@ -94,13 +78,7 @@ public final class CentralGenerator implements AutoCloseable {
 
     /** Creates a generator that is trained with its architecture's optimiser. */
     public static CentralGenerator of(RunSettings run, Network network) {
-        return of(run, network, Optional.empty());
-    }
-
-    /** Creates a generator that is trained with its architecture's optimiser, possibly from pretrained weights. */
-    public static CentralGenerator of(RunSettings run, Network network, Optional<NetworkFile> initialWeights) {
-        return new CentralGenerator(
-                run, network, run.generatorNetwork().optimizer(network.parameters()), initialWeights);
+        return new CentralGenerator(run, network, run.generatorNetwork().optimizer(network.parameters()));
     }
 
     /** The network that the discriminators train, initialised from its seed. The caller closes it. */
@@ -249,10 +227,9 @@ public final class CentralGenerator implements AutoCloseable {
         return new CaseRenderer(run, adversarial.averaged(), drafts.map(Drafts::sampler), NoiseSchedule.DEFAULT);
     }
 
-    /** The averaged weights, with their provenance. */
+    /** The averaged weights. */
     public NetworkFile averagedWeights() {
-        NetworkFile file = renderer().weights(Map.of());
-        return origin().map(file::withOrigin).orElse(file);
+        return renderer().weights(Map.of());
     }
 
     /** Returns a member's style. */
@@ -340,16 +317,6 @@ public final class CentralGenerator implements AutoCloseable {
         return state.adversarialSteps() == 0 ? drafts.orElseThrow().training.checksum() : adversarial.checksum();
     }
 
-    /** Provenance of the initial weights; empty if they are random. */
-    public Optional<WeightsOrigin> initialOrigin() {
-        return initialWeights.map(NetworkFile::origin);
-    }
-
-    /** Provenance of the current weights, including earlier runs; empty while they are random. */
-    public Optional<WeightsOrigin> origin() {
-        return Stream.concat(initialOrigin().stream(), state.origin().stream()).reduce(WeightsOrigin::then);
-    }
-
     public RunState state() {
         return state;
     }
@@ -367,8 +334,7 @@ public final class CentralGenerator implements AutoCloseable {
                 ofDraft.map(Snapshot::state).orElse(null),
                 members().keySet().stream()
                         .filter(site -> !isErased(site))
-                        .collect(Collectors.toMap(site -> site, masks::hasBodies)),
-                origin().orElse(null));
+                        .collect(Collectors.toMap(site -> site, masks::hasBodies)));
         return new Snapshot<>(saved, tensors);
     }
 
@@ -408,15 +374,13 @@ public final class CentralGenerator implements AutoCloseable {
      * @param earlierSteps the steps whose weights are still needed by open batches
      * @param draftOrNull null in a run without a draft
      * @param hasBodies for all members that are not erased, needed to generate images from the snapshot
-     * @param originOrNull the value of {@link #origin}, needed to export weights from the snapshot
      */
     public record Saved(
             long journalPosition,
             RunState run,
             List<Long> earlierSteps,
             DraftTraining.State draftOrNull,
-            Map<SiteId, Boolean> hasBodies,
-            WeightsOrigin originOrNull) {
+            Map<SiteId, Boolean> hasBodies) {
 
         public Saved {
             hasBodies = Collections.unmodifiableMap(new TreeMap<>(hasBodies));
@@ -430,8 +394,7 @@ public final class CentralGenerator implements AutoCloseable {
                     run,
                     earlierSteps,
                     draftOrNull == null ? null : draftOrNull.without(site),
-                    others,
-                    originOrNull);
+                    others);
         }
     }
 
@@ -447,11 +410,6 @@ public final class CentralGenerator implements AutoCloseable {
         private final DraftPool pool = new DraftPool(run, masks, sampler);
 
         Drafts() {
-            Map<String, FloatTensor> initial =
-                    initialWeights.map(NetworkFile::draftTensors).orElse(Map.of());
-            if (!initial.isEmpty()) {
-                StateDictionary.assign(network.parameters(), initial);
-            }
             training = new DraftTraining(run, masks, network, pretrained);
         }
 

@@ -11,7 +11,6 @@ import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFile;
 
@@ -28,10 +27,6 @@ public final class GeneratorSnapshot {
 
     public long step() {
         return snapshot.state().run().version().step();
-    }
-
-    public Optional<WeightsOrigin> origin() {
-        return Optional.ofNullable(snapshot.state().originOrNull());
     }
 
     /** The sites whose style may be used. */

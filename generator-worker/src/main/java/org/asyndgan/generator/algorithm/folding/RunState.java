@@ -23,7 +23,6 @@ import org.asyndgan.protocol.RunStage;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SiteWeighting;
-import org.asyndgan.protocol.WeightsOrigin;
 
 /**
  * The generator's state apart from its weights, accumulated from the journal's records.
@@ -135,11 +134,6 @@ public record RunState(
     /** Whether a site is joined and gets batches in the current stage. */
     boolean isActive(SiteId site) {
         return has(site, Status.JOINED) && isNeeded(site);
-    }
-
-    /** This run's contribution to the weights; empty until a site has joined. */
-    Optional<WeightsOrigin> origin() {
-        return members.isEmpty() ? Optional.empty() : Optional.of(WeightsOrigin.ofRun(members.size(), version.step()));
     }
 
     public boolean has(SiteId site, Status status) {

@@ -31,8 +31,6 @@ import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.protocol.WeightsOrigin;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +48,6 @@ class SyntheticDatasetTest {
 
     private final List<String> generated = new ArrayList<>();
     private final List<FoldRecord.MemberChange> memberChanges = new ArrayList<>();
-    private Optional<WeightsOrigin> initial = Optional.empty();
     private RunSettings base = LinearNetwork.RUN;
 
     @Test
@@ -103,7 +100,6 @@ class SyntheticDatasetTest {
                         EQUAL_SHARES,
                         0,
                         0,
-                        Optional.empty(),
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
@@ -122,7 +118,6 @@ class SyntheticDatasetTest {
                         EQUAL_SHARES,
                         1,
                         0,
-                        Optional.empty(),
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
@@ -137,24 +132,11 @@ class SyntheticDatasetTest {
                         EQUAL_SHARES,
                         0,
                         1,
-                        Optional.empty(),
                         List.of(),
                         REVISION,
                         MaskComparison.NONE,
                         /* denoisers= */ 0,
                         List.of()));
-    }
-
-    @Test
-    void namesTheOriginOfTheInitialWeights() {
-        join(MERCY);
-        join(NORTH);
-        var earlier = WeightsOrigin.ofRun(1, 50);
-        initial = Optional.of(earlier.then(earlier));
-
-        SampleOrigin origin = publishSamples(0).get(0).get(0).origin();
-
-        assertThat(origin.initialWeights()).isEqualTo(initial);
     }
 
     @Test
@@ -184,8 +166,7 @@ class SyntheticDatasetTest {
         var generator = new CentralGenerator(
                 run,
                 network,
-                new Momentum(network.parameters()),
-                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
+                new Momentum(network.parameters()));
         generator.masks().add(UnpaddedMasks.of(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
@@ -211,8 +192,7 @@ class SyntheticDatasetTest {
         var generator = new CentralGenerator(
                 run,
                 network,
-                new Momentum(network.parameters()),
-                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
+                new Momentum(network.parameters()));
         SplittableRandom random = new SplittableRandom(1);
         List<LabelMap> real = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -276,8 +256,7 @@ class SyntheticDatasetTest {
         CentralGenerator generator = new CentralGenerator(
                 run,
                 network,
-                new Momentum(network.parameters()),
-                initial.map(new NetworkFile(Map.of(), Map.of())::withOrigin));
+                new Momentum(network.parameters()));
         for (byte i = 0; i < 4; i++) {
             generator
                     .masks()

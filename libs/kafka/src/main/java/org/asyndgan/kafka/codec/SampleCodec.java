@@ -1,15 +1,12 @@
 package org.asyndgan.kafka.codec;
 
-import java.util.Optional;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 import org.asyndgan.schemas.MaskComparisonField;
 import org.asyndgan.schemas.SampleMessage;
 import org.asyndgan.schemas.ShapeField;
-import org.asyndgan.schemas.WeightsOriginField;
 import org.asyndgan.schemas.WithdrawalField;
 
 record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<SyntheticSample, SampleMessage> {
@@ -34,7 +31,7 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 origin.unlearntClasses(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
-                origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null),
+                /* initialWeights= */ null,
                 origin.withdrawals().stream()
                         .map(site -> new WithdrawalField(site.step(), site.isCopyAlarm()))
                         .toList(),
@@ -66,14 +63,6 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
         return new MaskComparison.Summary(shape.getPresent(), shape.getPieces(), shape.getSize(), shape.getThickness());
     }
 
-    private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
-        return new WeightsOriginField(origin.complete(), origin.runs(), origin.sites(), origin.steps());
-    }
-
-    private static WeightsOrigin decodeOrigin(WeightsOriginField field) {
-        return new WeightsOrigin(field.getComplete(), field.getRuns(), field.getSites(), field.getSteps());
-    }
-
     @Override
     public SyntheticSample decode(SampleMessage message) {
         SampleOrigin origin = new SampleOrigin(
@@ -81,7 +70,6 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 message.getShares().stream().map(Fields::decode).toList(),
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),
-                Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin),
                 message.getWithdrawals().stream()
                         .map(site -> new Withdrawal(Fields.atLeast(0, "step", site.getStep()), site.getCopyAlarm()))
                         .toList(),

@@ -88,8 +88,7 @@ public final class TopicWatch implements AutoCloseable {
                 ErrorCode.TOPIC_MISSING,
                 "Topic " + topic
                         + " was deleted, or never belonged to the run. If it is a site's topic, that site cannot take part"
-                        + " any longer, and the centre continues without it after ./asyndgan erase. Otherwise export the"
-                        + " generator and start a run with --initial-weights.",
+                        + " any longer, and the centre continues without it after ./asyndgan erase. Otherwise start a new run.",
                 null);
     }
 

@@ -71,7 +71,6 @@ import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SlicePosition;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.protocol.WeightsOrigin;
 import org.asyndgan.protocol.Withdrawal;
 
 /** Every message survives a round trip through its Avro record and bytes. */
@@ -387,7 +386,6 @@ class RoundTripIT {
                                 Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                                 count / 2,
                                 count / 3,
-                                count % 3 == 0 ? Optional.empty() : Optional.of(new WeightsOrigin(true, 2, 3, 4)),
                                 List.of(new Withdrawal(version.step(), count % 2 == 0)),
                                 count / 5,
                                 new MaskComparison(

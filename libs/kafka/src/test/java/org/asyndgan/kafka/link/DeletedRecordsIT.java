@@ -107,8 +107,7 @@ class DeletedRecordsIT {
         Topic<?> topic = run.topics.synthetic(MERCY);
         String message = "Topic " + topic
                 + " was deleted, or never belonged to the run. If it is a site's topic, that site cannot take part"
-                + " any longer, and the centre continues without it after ./asyndgan erase. Otherwise export the"
-                + " generator and start a run with --initial-weights. (ADG-106)";
+                + " any longer, and the centre continues without it after ./asyndgan erase. Otherwise start a new run. (ADG-106)";
 
         run.deleteTopic(topic);
 

@@ -1,8 +1,5 @@
 package org.asyndgan.runtime.checkpoint;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -22,7 +18,6 @@ import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.WeightsOrigin;
 
 /**
  * A trained network as a safetensors file with PyTorch's tensor names and layouts. The metadata includes the run file,
@@ -33,12 +28,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
     private static final String NETWORK = "network";
     private static final String RUN = "run";
     private static final String DRAFT = "draft.";
-    private static final String ORIGIN = "origin";
-    private static final String ORIGIN_CHECKSUM = "origin-checksum";
     private static final String CONTENT_CHECKSUM = "content-checksum";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .build();
 
     /**
      * Captures the current values of a network's parameters.
@@ -82,32 +72,6 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         Map<String, FloatTensor> own = new LinkedHashMap<>(tensors);
         own.keySet().removeIf(name -> name.startsWith(DRAFT));
         return own;
-    }
-
-    /** Returns a copy that records the provenance of its tensors. */
-    public NetworkFile withOrigin(WeightsOrigin origin) {
-        Map<String, String> more = new TreeMap<>(metadata);
-        more.put(ORIGIN, JSON.valueToTree(origin).toString());
-        more.put(ORIGIN_CHECKSUM, checksum());
-        return new NetworkFile(tensors, more);
-    }
-
-    /**
-     * Returns the origin recorded in the file, or {@link WeightsOrigin#UNKNOWN}.
-     *
-     * <p>The origin is also unknown if another program has changed the tensors and kept the metadata. The checksum
-     * detects such an accident, not a forgery.
-     */
-    public WeightsOrigin origin() {
-        if (!metadata.containsKey(ORIGIN) || !checksum().equals(metadata.get(ORIGIN_CHECKSUM))) {
-            return WeightsOrigin.UNKNOWN;
-        }
-        try {
-            return Objects.requireNonNullElse(
-                    JSON.readValue(metadata.get(ORIGIN), WeightsOrigin.class), WeightsOrigin.UNKNOWN);
-        } catch (JsonProcessingException e) {
-            return WeightsOrigin.UNKNOWN;
-        }
     }
 
     private String checksum() {
@@ -162,14 +126,5 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-    }
-
-    /** The network's settings by path, such as {@code generator.width}; empty without a run file. */
-    public Map<String, Object> networkSettings() {
-        Map<String, Object> settings =
-                new TreeMap<>(run().map(RunSettings::values).orElse(Map.of()));
-        String prefix = metadata.get(NETWORK) + ".";
-        settings.keySet().removeIf(path -> !path.startsWith(prefix) && !path.matches("image\\.(channels|labels|body)"));
-        return settings;
     }
 }

@@ -23,8 +23,7 @@ public record WorkerArguments(Map<String, Object> flags, Map<String, Object> kit
                     .filter(setting -> !setting.getValue().equals(requested.get(setting.getKey())))
                     .findFirst()
                     .map(setting -> "It has " + setting + ", but " + requested.get(setting.getKey())
-                            + " was requested. A run's settings are immutable: remove the flag, or start a new run,"
-                            + " which can continue from this one with --initial-weights.");
+                            + " was requested. A run's settings are immutable: remove the flag, or start a new run.");
         } catch (IllegalArgumentException e) {
             return Optional.of("The flags cannot be applied to it: " + e.getMessage() + ".");
         }

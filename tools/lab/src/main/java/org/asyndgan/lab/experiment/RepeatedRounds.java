@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -116,7 +115,6 @@ final class RepeatedRounds {
                 List.of(new SiteShare(1, 1, 1, 1)),
                 0,
                 0,
-                Optional.empty(),
                 List.of(),
                 /* revision= */ 1,
                 MaskComparison.NONE,

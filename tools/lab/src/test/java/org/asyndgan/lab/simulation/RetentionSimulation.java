@@ -167,7 +167,7 @@ class RetentionSimulation {
         assertThatThrownBy(simulated::replayedChecksum)
                 .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("The run began with weights of checksum ")
-                .hasMessageEndingWith(". Start it with the --initial-weights that the run began with. (ADG-304)");
+                .hasMessageEndingWith(". Start it with the version that the run began with. (ADG-304)");
     }
 
     @Test
