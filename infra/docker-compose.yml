@@ -180,9 +180,9 @@ services:
 
   segmenter:
     <<: *worker
-    command: [segment, --test=/data]
+    command: [segment]
     environment: *run
-    volumes: ["segmenter:/state", "../samples/nuclei:/data:ro"]
+    volumes: ["segmenter:/state"]
 
   # The run's read-only live page, at http://127.0.0.1:8088.
   live:

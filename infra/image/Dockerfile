@@ -26,8 +26,6 @@ RUN (getent passwd 1000 >/dev/null || useradd --uid 1000 --home-dir /nonexistent
 COPY --from=build /src/infra/image/target/layers/code /app/code
 COPY --from=build /src/infra/image/target/layers/native /app/native
 COPY --from=build /src/infra/image/target/layers/lib /app/lib
-COPY infra/image/prepare libs/local-stack/src/main/resources/org/asyndgan/localstack/libraries.classes.gz /app/
-RUN /app/prepare
 COPY infra/image/asyndgan infra/image/healthy /app/
 COPY --from=build /src/infra/image/target/layers/own /app/own
 USER 1000:1000

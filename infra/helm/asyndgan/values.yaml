@@ -13,7 +13,7 @@ flags:
   # approval: automatic
   # To keep body masks, which show each patient's outline, at the site:
   # withhold-body: true
-# Required for site, and optional for segment: the claim with the real images, and the folder in it. It is mounted read-only.
+# Required for site: the claim with the real images, and the folder in it. It is mounted read-only.
 data: {claim: "", folder: ""}
 # The worker's user and group id. It must be allowed to read the images.
 user: 1000

@@ -23,8 +23,6 @@ async function showsARun() {
   const page = await browser.open();
   await browser.until(page, () => document.querySelector('#big-step').textContent.startsWith('400'));
   assert.equal(await browser.text(page, '#big-step'), '400 / 1,000');
-  assert.equal(await browser.text(page, '#big-dice'), '0.872');
-  assert.equal(await browser.text(page, '#big-dice-label'), 'Dice on 32 test patients');
   assert.ok(await page.locator('#sites').evaluate((table) => table.offsetWidth <= table.parentElement.clientWidth), 'all columns fit');
   assert.match(await browser.text(page, '#badge'), /^(training|no step)$/);
   assert.equal(await page.locator('#sites tbody tr').count(), 4);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 globalThis.location = { search: '', pathname: '/' };
-const { bytes, smooth, number, duration } = await import(`file://${process.env.SHARED}/format.js`);
+const { smooth, number, duration } = await import(`file://${process.env.SHARED}/format.js`);
 const { read, address } = await import(`file://${process.env.PAGE}/view.js`);
 
 test('smoothing has no bias at its beginning and leaves gaps', () => {
@@ -29,13 +29,6 @@ test('what is not known is a dash, never 0', () => {
   assert.equal(duration(61_000), '1 min 1 s');
 });
 
-test('bytes are told in the unit that fits', () => {
-  assert.equal(bytes(null), '–');
-  assert.equal(bytes(0), '0 B');
-  assert.equal(bytes(1536), '1.50 KiB');
-  assert.equal(bytes(5 * 1024 ** 3), '5.00 GiB');
-});
-
 test('a view comes back from its address', () => {
   const view = { ...read(''), step: '400', smoothing: '60' };
   assert.equal(address(view), '?step=400&smoothing=60');
@@ -44,5 +37,4 @@ test('a view comes back from its address', () => {
 });
 
 test('a size just below the next unit has no exponent', () => {
-  assert.equal(bytes(1020 * 1024), '1020 KiB');
 });

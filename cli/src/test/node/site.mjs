@@ -24,8 +24,6 @@ await browser.run(async () => {
   await browser.turn('ready for batches');
   await judged(page, 3);
   assert.match(await browser.text(page, '#name'), /^mercy in run /);
-  assert.match(await browser.text(page, '#big-sent'), /KiB|MiB/);
-  assert.match(await browser.text(page, '#big-received'), /KiB|MiB/);
   await browser.until(page, () => document.querySelectorAll('#batch .probe').length === 2);
   assert.deepEqual(await browser.widths(page, '#batch img, #gallery img'), [64]);
   assert.deepEqual(await browser.widths(page, '#reconstructions img'), [32]);

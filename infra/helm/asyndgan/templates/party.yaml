@@ -11,9 +11,7 @@
 {{- end }}
 {{- if eq $party "site" }}
   {{- $_ := required "This party reads real images; set data.claim to the volume claim that holds them." $.Values.data.claim }}
-{{- end }}
-{{- with and .Values.data.claim (get (dict "site" "data" "segment" "test") $party) }}
-  {{- $_ := set $flags . (print "/data/" $.Values.data.folder | clean) }}
+  {{- $_ := set $flags "data" (print "/data/" $.Values.data.folder | clean) }}
 {{- end }}
 {{- if eq $party "generator" }}
   {{- $_ := required "A generator needs the name of its run; set flags.run." .Values.flags.run }}

@@ -57,8 +57,7 @@ record CommandGroup(String heading, List<Entry> entries) {
             new CommandGroup(
                     "Tools",
                     List.of(
-                            new Entry(ExportCommand.class, "write weights as safetensors"),
-                            new Entry(CompletionCommand.class, "print a shell completion script"))));
+                            new Entry(ExportCommand.class, "write weights as safetensors"))));
 
     String render() {
         return entries.stream()

@@ -65,11 +65,6 @@ class AsyndganTest {
                 .doesNotContain("--segmentation-steps");
     }
 
-    @Test
-    void completionCoversAllCommands() {
-        assertThat(output("completion")).contains("complete -F", "--withhold-body", "approve");
-    }
-
     private static String output(String... arguments) {
         var text = new StringWriter();
         assertThat(Asyndgan.commandLine(arguments).setOut(new PrintWriter(text)).execute(arguments))

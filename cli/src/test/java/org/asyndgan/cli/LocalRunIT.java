@@ -68,7 +68,7 @@ class LocalRunIT {
 
         assertThat(first.report()).exists();
         assertThat(Files.getLastModifiedTime(score("real-all"))).isEqualTo(scoredAt);
-        for (String part : List.of("/sites", "/scores", "/training/adversarialLoss")) {
+        for (String part : List.of("/scores", "/utility")) {
             assertThat(report().at(part)).as(part).isNotEmpty().isEqualTo(before.at(part));
         }
     }
@@ -80,7 +80,7 @@ class LocalRunIT {
         assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
                 .content()
                 .contains(result, "no copy was found");
-        assertThat(report().at("/training/copyCheck").asText()).contains(result);
+        assertThat(first.report()).content().contains(result);
     }
 
     @Test
@@ -124,7 +124,7 @@ class LocalRunIT {
 
         RunFolder second = RunFolder.existing(tiny.runs(), "second");
         assertThat(scoresIn(second.path())).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final");
-        assertThatAHospitalScoresItAlsoAfterARestart(second);
+        assertThatATrainerWritesItsResultsAlsoAfterARestart(second);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
     }
 
@@ -137,7 +137,7 @@ class LocalRunIT {
         assertThat(NetworkFile.read(file).metadata()).containsKeys("site-code.mercy", "site-code.north");
     }
 
-    private static void assertThatAHospitalScoresItAlsoAfterARestart(RunFolder run) throws IOException {
+    private static void assertThatATrainerWritesItsResultsAlsoAfterARestart(RunFolder run) throws IOException {
         Path state = folder.resolve("state/" + run.run().name() + "/segmenter");
         try (LocalStack stack = LocalStack.open(run.path())) {
             String[] segment = {
@@ -146,30 +146,24 @@ class LocalRunIT {
                 "--brokers=" + stack.broker().bootstrapServers(),
                 "--registry=" + stack.registry().url(),
                 "--http-port=0",
-                "--test=" + folder.resolve("data/north"),
                 "--state=" + folder.resolve("state")
             };
             TinyTraining.succeed(segment);
 
-            JsonNode scores = scoresIn(state);
-            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final");
-            assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(6);
-            assertThat(Files.readString(state.resolve("report.html")))
-                    .contains(">synthetic<")
-                    .doesNotContain("What each site contributed", "{{");
-            assertThat(state.resolve("network.safetensors")).exists();
+            assertThat(state.resolve("synthetic/README.md")).exists();
+Path model = state.resolve("final.safetensors");
+var weights = NetworkFile.read(model).tensors();
+assertThat(state.resolve("network.safetensors")).exists();
 
-            Files.delete(state.resolve("report.html"));
-            TinyTraining.succeed(segment);
+Files.delete(model);
+TinyTraining.succeed(segment);
 
-            assertThat(state.resolve("report.html")).exists();
-            assertThat(scoresIn(state)).isEqualTo(scores);
+assertThat(NetworkFile.read(model).tensors()).isEqualTo(weights);
         }
     }
 
-    private static JsonNode scoresIn(Path state) throws IOException {
-        return new ObjectMapper()
-                .readTree(state.resolve("report.json").toFile())
+    private static JsonNode scoresIn(Path run) throws IOException {
+return new ObjectMapper().readTree(run.resolve("report.json").toFile())
                 .get("scores");
     }
 

@@ -38,7 +38,7 @@ class MetricsPageTest {
             throw new UncheckedIOException(e);
         }
 
-        assertThat(meters).contains("asyndgan.generator.step", "asyndgan.site.answers", "asyndgan.kafka.sent");
+        assertThat(meters).contains("asyndgan.generator.step", "asyndgan.site.answers", "asyndgan.kafka.consumer.lag");
         assertThat(onPage(1)).isEqualTo(meters);
     }
 

@@ -78,7 +78,7 @@ class OtherTrainingIT {
 
     @Test
     void aSegmentationTrainer() throws IOException {
-        refuses("segment", "segmenter", "--test=" + folder.resolve("data"));
+        refuses("segment", "segmenter");
     }
 
     private void refuses(String worker, String role, String... more) throws IOException {

@@ -262,8 +262,7 @@ class PartialLabelsTest {
         var scorer = new SegmentationScorer(Map.of("liver", Set.of(LIVER), "spleen", Set.of(SPLEEN)), 2);
 
         scorer.add(
-                "p", firstCase().classes(classes), firstCase().unlabelled(classes), truth, DEPTH, new double[] {5, 1, 1
-                });
+                "p", firstCase().classes(classes), firstCase().unlabelled(classes), truth);
 
         assertThat(scorer.score().dice()).isEqualTo(1);
         assertThat(scorer.score().classes().get("spleen").dice()).isNaN();

@@ -199,8 +199,8 @@ class SiteProfilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 6000, 8.1", "500, 150000, 8.2"})
-    void planKeepsTheDataSetOfLargeScansPractical(int scans, int slices, String disk) throws IOException {
+    @CsvSource({"20, 6000", "500, 150000"})
+    void planKeepsTheDataSetOfLargeScansPractical(int scans, int slices) throws IOException {
         new Site().write("a");
         Path profile = profile("a");
         Files.writeString(
@@ -213,8 +213,7 @@ class SiteProfilesTest {
 
         // 8 GiB hold 16,384 slices of 512 x 512 pixels with their masks.
         assertThat(succeed(planOf(profile)))
-                .contains("about 16384 synthetic images for " + slices + " real ones, 8.0 GiB")
-                .contains("Brokers' disk: up to " + disk + " GiB");
+                .contains("about 16384 synthetic images for " + slices + " real ones, 8192 MiB");
     }
 
     @Test

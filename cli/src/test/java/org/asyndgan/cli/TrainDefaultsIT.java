@@ -46,20 +46,16 @@ class TrainDefaultsIT {
                 .containsEntry("deadline", 0.0);
         JsonNode report = new ObjectMapper()
                 .readTree(folder.resolve("runs/defaults/report.json").toFile());
-        assertThat(report.get("sites").findValues("gradients")).hasSize(2).allMatch(count -> count.asLong() > 0);
-        assertThat(report.get("sites").findValues("bytesOut")).hasSize(2).allMatch(bytes -> bytes.asLong() > 0);
-        assertThat(report.get("sites").findValuesAsText("planned")).containsExactly("0.5", "0.5");
-        assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
+        assertThat(report.get("scores")).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final", "real-all");
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(3);
-        assertThat(Files.readString(folder.resolve("runs/defaults/report.html")))
-                .contains("nnUNetv2_train", "planned share", "50.0 %");
+        assertThat(Files.readString(folder.resolve("runs/defaults/synthetic/README.md"))).contains( "planned share", "50.0 %");
 
         RunFolder run = RunFolder.existing(folder.resolve("runs"), "defaults");
         Path dataset = run.path().resolve("synthetic");
         assertThat(Files.getLastModifiedTime(dataset.resolve("dataset.json")))
                 .isLessThan(Files.getLastModifiedTime(run.stateOf("segmenter").resolve("network.safetensors")));
-        assertThat(dataset.resolve("README.md")).content().doesNotContain("Not evaluated yet");
+        assertThat(dataset.resolve("README.md")).content().doesNotContain("Not evaluated");
         assertThat(String.join("\n", lines))
                 .containsSubsequence("The data set is written", "Scoring the data set")
                 .doesNotContain("...", "| ---");

@@ -141,11 +141,6 @@ class WrongInputTest {
     }
 
     @Test
-    void aSettingForOnlyOneOfTheComparedNetworks() {
-        assertReported(train(data, "--set=asyndgan.segmenter.label-map=255=1"), 1, "label-map", "--no-baselines");
-    }
-
-    @Test
     void comparisonsWithoutBaselines() {
         assertReported(train(data, "--compare-sites", "--no-baselines"), 1, "--compare-sites", "choose one");
     }

@@ -7,15 +7,12 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.live.view.RunView;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EventData;
-import org.asyndgan.protocol.EventData.Score;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Started;
@@ -159,13 +156,6 @@ final class FilledRun {
 
     void event(String source, long step, String text, EventData data) {
         view.event(new RunEvent(source, at(step), step, text, data));
-    }
-
-    void scored() {
-        List<Score> scores = Stream.of("", sites.get(0), sites.get(1))
-                .map(subset -> new Score(subset, subset.isEmpty() ? 32 : 16, 0.872, 0.923, 0.969, 1.2))
-                .toList();
-        event("segmenter", 0, "scored", new Scored(scores));
     }
 
     void segmentation(long steps) {

@@ -56,7 +56,6 @@ class LivePageIT {
         }
         run.event("generator", 400, "refused at step 400, reason " + HOSTILE + ", site " + HOSTILE, EventData.NONE);
         run.segmentation(300);
-        run.scored();
         int port = server.getPort();
 
         Browser.Script script = Browser.script("page.mjs", "run", "http://127.0.0.1:" + port);
@@ -81,7 +80,6 @@ class LivePageIT {
         second.event("generator", 400, "refused at step 400, reason " + HOSTILE + ", site " + HOSTILE, EventData.NONE);
         second.left("st-mary", 450);
         second.segmentation(300);
-        second.scored();
         script.say("done");
         script.finish();
     }

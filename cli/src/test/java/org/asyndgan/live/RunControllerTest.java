@@ -43,7 +43,7 @@ class RunControllerTest {
         HttpResponse<?> run = send(HttpRequest.GET("/api/run"));
 
         assertThat(run.header("Content-Type")).isEqualTo("application/json");
-        assertThat(run.getBody(String.class).orElseThrow()).contains("\"stepsPerSecond\":null", "\"scores\":[]");
+        assertThat(run.getBody(String.class).orElseThrow()).contains("\"stepsPerSecond\":null", "\"alerts\":[]");
         assertThat(client.toBlocking().retrieve("/api/series?names=loss")).contains("\"steps\":[]", "\"series\":{}");
     }
 

@@ -1,6 +1,5 @@
 package org.asyndgan.cli.centre;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -17,8 +16,6 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.RoundCoordinator;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.segmentation.worker.SegmentationTrainer;
-import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,12 +46,6 @@ public final class DatasetCommand implements Runnable {
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "New folder for the data set.")
     private Path out;
 
-    @Option(
-            names = "--scores",
-            paramLabel = "FILE",
-            description = "The trainer's score.json, for the data card; by default the one in state/RUN/segmenter.")
-    private Path scores;
-
     @Override
     public void run() {
         LogFile.anywhere();
@@ -65,7 +56,6 @@ public final class DatasetCommand implements Runnable {
         try (RunCatalog runs = new RunCatalog(link)) {
             run = runs.require(name).settings();
         }
-        List<UNetScore> known = scores(run);
         try (SampleFile samples =
                 PublishedSamples.read(link, run, Objects.requireNonNullElse(target.getParent(), target))) {
             DatasetValidation validation = validation(link, run, samples);
@@ -76,8 +66,8 @@ public final class DatasetCommand implements Runnable {
                         + "; nothing was changed. For a data card with today's verdict, choose a new --out.");
             } else {
 
-                folder.write(samples, run, known);
-                folder.addResults(samples, run, known, validation, Optional.empty());
+                folder.write(samples, run, List.of());
+                folder.addResults(samples, run, List.of(), validation, Optional.empty());
 
                 print(samples.expected() + " synthetic images of run " + run.name() + " and their masks are in "
                         + target + ".");
@@ -94,13 +84,6 @@ public final class DatasetCommand implements Runnable {
             return RoundCoordinator.validationIn(
                     rounds, samples.first().origin().revision());
         }
-    }
-
-    private List<UNetScore> scores(RunSettings run) {
-        Path file = scores != null
-                ? scores
-                : Path.of("state", run.name(), SegmentationTrainer.NAME, SegmentationTrainer.SCORE_FILE);
-        return scores == null && !Files.exists(file) ? List.of() : List.of(UNetScore.read(file));
     }
 
     private void print(String line) {

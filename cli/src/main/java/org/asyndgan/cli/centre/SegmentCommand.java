@@ -1,5 +1,12 @@
 package org.asyndgan.cli.centre;
 
+import org.asyndgan.cli.dataset.SyntheticFolder;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.protocol.RunSettings;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -8,7 +15,6 @@ import org.asyndgan.cli.option.WorkerFlags;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
-import org.asyndgan.cli.report.TrainerReport;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
@@ -30,19 +36,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "segment",
         description = {
-            "Trains a U-Net on a run's synthetic data set, and writes both to its state folder. The sites then validate and fine-tune it. With --test it"
-                    + " also scores the U-Net on real images, in report.html.",
+            "Trains a U-Net on a run's synthetic data set, and writes both to its state folder. The sites then validate and fine-tune it.",
             "With --predict it segments new images with a trained network instead."
         },
         footer = {
-            "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
+            "  ./asyndgan segment --kit kits/segmenter --run nuclei",
             "  ./asyndgan segment --predict new-images --weights runs/demo --out masks"
         })
-@MainOptions({"--kit", "--run", "--test", "--predict", "--weights", "--out"})
+@MainOptions({"--kit", "--run",  "--predict", "--weights", "--out"})
 public final class SegmentCommand implements Callable<Integer> {
 
-    @Spec
-    private CommandSpec spec;
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentCommand.class);
+
+@Spec
+private CommandSpec spec;
 
     @Option(
             names = "--predict",
@@ -66,9 +73,9 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(names = "--scale", paramLabel = "HOW", description = PictureScale.HELP)
     private PictureScale scale = PictureScale.UNKNOWN;
 
-    /** Used by {@code train}, which runs the baselines and writes the report itself. */
-    @Option(names = "--score-only", hidden = true)
-    private boolean scoreOnly;
+    /** Used by {@code train}, which writes the data set itself. */
+    @Option(names = "--no-dataset", hidden = true)
+    private boolean skipsDataset;
 
     @Mixin
     private final WorkerFlags flags = WorkerFlags.of(SegmenterProperties.class);
@@ -89,7 +96,15 @@ public final class SegmentCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--weights, --out, --overwrite and --scale require --predict. Add --predict DIR, or remove them to train.");
         }
-        return SegmentationTrainer.run(flags.start(), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
+        return SegmentationTrainer.run(flags.start(), skipsDataset ? Optional.empty() : Optional.of(SegmentCommand::writeDataset));
+    }
+
+    /** Writes the data set beside the trainer's networks, or updates the verdict in its data card. */
+    public static void writeDataset(Path state, RunSettings run, SampleFile samples, DatasetValidation validation) {
+        SyntheticFolder dataset = SyntheticFolder.of(state);
+        dataset.write(samples, run, List.of());
+        dataset.addResults(samples, run, List.of(), validation, Optional.empty());
+        LOG.info("The data set is in {}, and the U-Nets are beside it.", dataset.path());
     }
 
     private int predict() {

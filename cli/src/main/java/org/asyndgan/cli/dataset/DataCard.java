@@ -43,7 +43,7 @@ public record DataCard(
         Optional<String> copySearch,
         String appendix) {
 
-    public static final String SHARES =
+    private static final String SHARES =
             "The planned share is the weight that the run gave a site. The actual share is the site's part of the summed weight of all gradients; it is lower"
                     + " than planned if the site was away. Async mode raises a site's small gradients and clips its large ones; the share after"
                     + " clipping is the site's part of their summed size. The data set has no masks or style of a site that had"
@@ -158,7 +158,7 @@ public record DataCard(
     }
 
     /** The table of the sites' shares, with one row per name. */
-    public static TextTable shares(List<String> names, List<SiteShare> shares) {
+    private static TextTable shares(List<String> names, List<SiteShare> shares) {
         List<List<String>> rows = new ArrayList<>();
         for (SiteShare share : shares) {
             rows.add(List.of(
@@ -270,7 +270,7 @@ public record DataCard(
 
     private String utility() {
         if (scores.isEmpty()) {
-            return "Not evaluated yet at the centre, which needs real test images for that (`./asyndgan segment --test`).";
+            return "Not evaluated at the centre. A hospital can test it on its own patients with `./asyndgan evaluate`.";
         }
         String tooFew = "fewer than " + PatientMinimum.COUNT + " test patients with foreground.";
         if (!UNetScore.arePublishable(List.of(scores.get(0).score()))) {
@@ -288,17 +288,15 @@ public record DataCard(
         return scores.stream()
                 .sorted(Comparator.comparingDouble(UNetScore::dice).reversed())
                 .map(uNet -> "| " + trainedOn(uNet.trainedOn()) + " | " + uNet.samples() + " | "
-                        + TextTable.decimal(uNet.dice(), 3) + " | "
-                        + TextTable.decimal(uNet.score().hd95(), 1) + " |")
+                        + TextTable.decimal(uNet.dice(), 3)  + " |")
                 .collect(Collectors.joining(
                         "\n",
                         """
-                        Scores of the same U-Net on all held-out patients, by training set. Lower HD95 is better.
+                        Scores of the same U-Net on all held-out patients, by training set.
 
-                        | trained on | samples | Dice | HD95, %s |
-                        | --- | --- | --- | --- |
-                        """
-                                .formatted(run.dataset().hasVolumes() ? "mm" : "pixels"),
+                        | trained on | samples | Dice |
+                        | --- | --- | --- |
+                        """,
                         ""));
     }
 

@@ -33,8 +33,6 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Progress;
-import org.asyndgan.cli.plan.RunDisk;
-import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -497,7 +495,7 @@ public record SyntheticFolder(Path path) {
                 + missing.length * (run.channels() + 1L) * MAX_BLOCK;
         requireRoom(
                 bytes + cases.stream().mapToLong(one -> one.samples().size()).sum() * run.bytesPerSample(),
-                RunDisk.free(path));
+                freeBytes());
         long largest = cases.stream().mapToLong(one -> one.pixels(run)).max().orElse(1);
         long atOnce = Runtime.getRuntime().maxMemory() / (HEAP_PER_PIXEL * largest * (hasVolumes ? 1 : run.channels()));
         for (List<Integer> group : LazyList.partition(
@@ -572,12 +570,21 @@ public record SyntheticFolder(Path path) {
                 e);
     }
 
+    /** The free space beside the folder, or {@code Long.MAX_VALUE} if it is unknown. */
+    private long freeBytes() {
+        try {
+            return Files.getFileStore(path.toAbsolutePath().getParent()).getUsableSpace();
+        } catch (IOException e) {
+            return Long.MAX_VALUE;
+        }
+    }
+
     void requireRoom(long bytes, long free) {
         if (bytes > free) {
             throw new CodedException(
                     ErrorCode.DATASET_NOT_WRITTEN,
-                    "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
-                            + " has " + RunMemory.size(free) + " available. Free up space and try again.");
+                    "The synthetic data set takes up to " + (bytes >> 20) + " MiB, and the disk of " + path
+                            + " has " + (free >> 20) + " MiB available. Free up space and try again.");
         }
     }
 

@@ -242,7 +242,7 @@ public final class EvaluateCommand implements Runnable {
 
     private void show(RunReport report, String predictions, String pictures, String notes, Screen screen) {
         RunFolder folder = new RunFolder(out);
-        report.writeTo(folder, predictions, pictures + Html.note(notes), "");
+        report.writeTo(folder, predictions, pictures + Html.note(notes));
         screen.stage("The report is " + folder.report());
         report.utility().markdown().lines().forEach(screen::note);
         screen.note(report.verdict());

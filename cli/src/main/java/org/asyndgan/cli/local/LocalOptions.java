@@ -23,9 +23,7 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.MaskRehearsal;
 import org.asyndgan.cli.plan.Preset;
-import org.asyndgan.cli.plan.RunDisk;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.LogFile;
@@ -172,18 +170,13 @@ final class LocalOptions {
             List<Warning> ofDraft = RunPlanner.draftWarnings(run, profile);
             Warning.requireAccepted(ofDraft, warnings.accepted());
             ofDraft.forEach(warning -> screen.note(warning.toString()));
-            RunMemory memory = RunMemory.of(run, data.sites().size(), denoisers);
             if (!isDemo) {
                 screen.note(RunPlanner.describeStages(run, denoisers));
                 screen.note(DataSettings.describe(run, profile));
                 screen.note("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
                         + (run.discriminator().augmented() ? ", with discriminator augmentation" : ""));
-                screen.note(memory.describe());
             }
-            memory.require();
             LocalStack.requireOpenFiles(data.sites().size());
-            RunDisk.of(run, data.sites().size(), data.summary().trainImages(), runs)
-                    .require();
             // The demo's data is known to give good masks, and its generator checks them in any case.
             if (!isDemo && !run.generator().realMasks()) {
                 screen.stage("Trying new masks");
@@ -203,12 +196,6 @@ final class LocalOptions {
         if (properties.containsKey(ComputeThreads.PROPERTY)) {
             throw new IllegalArgumentException(
                     "--set " + ComputeThreads.PROPERTY + " would apply only to the workers; use --threads");
-        }
-        for (String name : properties.keySet()) {
-            if (!noBaselines && name.startsWith("asyndgan.segmenter.")) {
-                throw new IllegalArgumentException("--set " + name + " would apply only to the U-Net trained on"
-                        + " synthetic images, which makes the comparison unfair; add --no-baselines");
-            }
         }
         return new LocalSettings(data.toString(), labels.rules, scoring, properties);
     }

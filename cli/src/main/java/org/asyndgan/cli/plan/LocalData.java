@@ -1,5 +1,12 @@
 package org.asyndgan.cli.plan;
 
+import java.io.IOException;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 import com.google.common.cache.CacheBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,6 +164,26 @@ public final class LocalData {
     /** Prepares the U-Nets on real images, whose results are kept in this folder. */
     public Comparison baselines(RunSettings run, Path results) {
         return Comparison.ofBaselines(run, folder, summary, site -> loadLabelled(site, run), results);
+    }
+
+    /** Scores the U-Nets in a finished trainer's state folder on the test cases: the synthetic one, and any final model. */
+    public List<UNetScore> scoresIn(Path trainer) {
+        UNetScore synthetic = score(TrainingSet.ASYNDGAN, trainer.resolve(ModelFiles.NETWORK));
+        Path ofFinal = trainer.resolve(ModelFiles.FINAL);
+        return Files.exists(ofFinal) ? List.of(synthetic, score(TrainingSet.FINAL, ofFinal)) : List.of(synthetic);
+    }
+
+    private UNetScore score(TrainingSet set, Path weights) {
+        try {
+            NetworkFile file = NetworkFile.read(weights);
+            int samples = Integer.parseInt(file.metadata().getOrDefault(ModelFiles.SAMPLES, "0"));
+            return new TestSet(file.run().orElseThrow(), folder.sites()).score(set, samples, file);
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.WEIGHTS_INVALID,
+                    "The weights " + weights + " cannot be read (" + FileErrors.reason(e) + "). Finish the run with --resume.",
+                    e);
+        }
     }
 
     /** Reads a site's cases, without their body masks if the run withholds those. */

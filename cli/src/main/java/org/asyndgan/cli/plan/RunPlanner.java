@@ -195,7 +195,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     }
 
     /** An async step usually folds one answer. */
-    static int answersPerStep(RunSettings run, int sites) {
+    private static int answersPerStep(RunSettings run, int sites) {
         return run.mode() == FoldMode.SYNC ? sites : 1;
     }
 

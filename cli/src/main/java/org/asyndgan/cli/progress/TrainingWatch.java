@@ -1,11 +1,9 @@
 package org.asyndgan.cli.progress;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -17,7 +15,6 @@ import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
-import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.Participation;
@@ -28,18 +25,14 @@ import org.asyndgan.protocol.SiteId;
 /** Collects a run's events for display. Events may be lost, so no result depends on them. Not thread-safe. */
 public final class TrainingWatch {
 
-    private final Map<SiteId, NavigableMap<Long, SiteStep>> steps = new HashMap<>();
-    private final Map<SiteId, SiteStatus> statuses = new HashMap<>();
     private final Map<Class<?>, EventData> latest = new HashMap<>();
     private final Set<String> datasetWarnings = new LinkedHashSet<>();
-    private final NavigableMap<Long, Drafted> drafts = new TreeMap<>();
     private final Map<SiteId, Integer> denoiserPercents = new TreeMap<>();
     private long step;
 
     public void see(RunEvent event) {
         EventData data = event.data();
-        if (data instanceof SiteStatus status) {
-            statuses.put(event.site().orElseThrow(), status);
+        if (data instanceof SiteStatus) {
             return;
         }
         latest.put(data.getClass(), data);
@@ -58,15 +51,6 @@ public final class TrainingWatch {
             } else {
                 denoiserPercents.replace(change.site(), 100);
             }
-        } else if (data instanceof Drafted drafted) {
-            steps.clear();
-            drafts.tailMap(event.step()).clear();
-            drafts.put(event.step(), drafted);
-        } else if (data instanceof Stepped stepped) {
-            // A restarted generator repeats the steps since its checkpoint, so discard their old values.
-            steps.values().forEach(ofSite -> ofSite.tailMap(event.step()).clear());
-            stepped.sites().forEach((site, part) -> steps.computeIfAbsent(site, first -> new TreeMap<>())
-                    .put(event.step(), part));
         }
     }
 
@@ -98,13 +82,6 @@ public final class TrainingWatch {
         return denoiserPercents.values().stream().mapToInt(Integer::intValue).average();
     }
 
-    /** The draft network's loss by step. */
-    public Map<Long, Double> draftLosses() {
-        Map<Long, Double> losses = new TreeMap<>();
-        drafts.forEach((at, drafted) -> drafted.loss().ifPresent(loss -> losses.put(at, loss)));
-        return losses;
-    }
-
     /** The generator's highest step so far. */
     public long step() {
         return step;
@@ -113,22 +90,5 @@ public final class TrainingWatch {
     /** The latest data of this type from the generator or the trainer. */
     public <T extends EventData> Optional<T> latest(Class<T> type) {
         return Optional.ofNullable(type.cast(latest.get(type)));
-    }
-
-    public Optional<SiteStatus> status(SiteId site) {
-        return Optional.ofNullable(statuses.get(site));
-    }
-
-    /** A site's part in each step that it contributed to. */
-    public NavigableMap<Long, SiteStep> steps(SiteId site) {
-        return Collections.unmodifiableNavigableMap(steps.getOrDefault(site, new TreeMap<>()));
-    }
-
-    /** The number of a site's answers that were folded, in both stages. */
-    public long folds(SiteId site) {
-        return steps(site).values().stream().mapToLong(SiteStep::folds).sum()
-                + drafts.values().stream()
-                        .mapToLong(drafted -> drafted.folds().getOrDefault(site, 0))
-                        .sum();
     }
 }

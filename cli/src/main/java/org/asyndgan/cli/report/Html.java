@@ -48,13 +48,6 @@ public final class Html {
         return "<details><summary>" + escaped(title) + "</summary>\n" + String.join("\n", elements) + "</details>";
     }
 
-    /** Lists terms, each with its explanation. */
-    public static String terms(List<Map.Entry<String, String>> terms) {
-        return terms.stream()
-                .map(term -> "<dt>" + escaped(term.getKey()) + "</dt><dd>" + escaped(term.getValue()) + "</dd>")
-                .collect(Collectors.joining("\n", "<dl>", "</dl>"));
-    }
-
     /** Renders a table, with all text escaped. */
     public static String table(TextTable table) {
         String body = table.rows().stream().map(row -> row("td", row)).collect(Collectors.joining("\n"));

@@ -1,7 +1,10 @@
 package org.asyndgan.cli.report;
 
+import org.asyndgan.runtime.page.ClassColours;
+import org.asyndgan.segmentation.evaluation.TextTable;
+import java.util.Set;
+import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -16,13 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.dataset.Versions;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.RunMemory;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.ModelFiles;
@@ -30,32 +30,37 @@ import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 
 /**
- * The results of a finished run, as stored in {@code report.json}.
+ * The results of a local run or of an evaluation, as JSON and as one self-contained page.
  *
- * @param sites the sites, ordered by name; empty in the report of a segmentation trainer
  * @param scores the scores of all U-Nets, starting with the one trained on synthetic images
  * @param wallSeconds time from the start of the command to the last score
  * @param provenance start time, machine, versions and settings, by name
- * @param training the GAN summary; empty in the report of a segmentation trainer
  * @param alarms what the user must read before using the data set, most serious first
  * @param rounds what the sites have replied to the trainer
  */
-@JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunReport(
         String run,
         long seed,
-        List<SiteTraffic> sites,
         List<UNetScore> scores,
         double wallSeconds,
         Map<String, Object> provenance,
-        Optional<GanSummary> training,
         List<String> alarms,
         RoundResult rounds) {
+    private static final String TERMS = "A U-Net is a neural network that segments images. Dice measures how"
+            + " well its result overlaps the true mask, from 0 (not at all) to 1 (perfectly). A site is one hospital."
+            + " Test patients are kept out of training; an image without a patient id counts as one patient."
+            + " A difference is called clear, however small it is, if its 95 % interval excludes 0.";
+
+    private static final String SCORE_LEGEND = "Each row is the same U-Net with different training data, scored on the"
+            + " real test patients of all sites. A final model has taken more steps than the others, also on real images."
+            + " In brackets is the 95 % interval, if there are enough patients. A dash marks a class that appears in no"
+            + " test image. The mean leaves out such classes, and regions that join several classes.";
+
     private static final ObjectMapper JSON =
             new ObjectMapper().registerModule(new Jdk8Module()).addMixIn(UNetScore.class, WithoutPatients.class);
 
     /**
-     * Creates a report that ends at the current time and has no GAN summary.
+     * Creates a report that ends at the current time.
      *
      * @param extra settings in addition to the run settings, by name
      */
@@ -66,7 +71,7 @@ public record RunReport(
         provenance.put("startedAt", start.toString());
         provenance.put("system", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
         provenance.put("processors", Runtime.getRuntime().availableProcessors());
-        provenance.put("memory", RunMemory.size(memory));
+        provenance.put("memory", (memory >> 20) + " MiB");
         provenance.putAll(Versions.all());
         provenance.putAll(extra);
         provenance.putAll(run.values());
@@ -74,29 +79,22 @@ public record RunReport(
         return new RunReport(
                 run.name(),
                 run.seed(),
-                List.of(),
                 scores,
                 seconds,
                 provenance,
-                Optional.empty(),
                 List.of(),
                 RoundResult.NONE);
     }
 
-    public RunReport with(List<SiteTraffic> traffic, GanSummary gan) {
-        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, Optional.of(gan), alarms, rounds)
-                .withAlarms(gan.warnings());
-    }
-
     public RunReport with(RoundResult result) {
-        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, training, alarms, result)
+        return new RunReport(run, seed, scores, wallSeconds, provenance, alarms, result)
                 .withAlarms(result.warnings());
     }
 
     /** Returns a report in which these alarms precede the others. */
     public RunReport withAlarms(List<String> first) {
         List<String> all = Stream.concat(first.stream(), alarms.stream()).toList();
-        return new RunReport(run, seed, sites, scores, wallSeconds, provenance, training, all, rounds);
+        return new RunReport(run, seed, scores, wallSeconds, provenance, all, rounds);
     }
 
     @JsonProperty
@@ -114,24 +112,64 @@ public record RunReport(
      *
      * @param predictions examples of the model's masks, as HTML
      * @param pictures real beside synthetic images, as HTML
-     * @param previews images from the training, as HTML; may be empty
      * @throws CodedException ADG-703 if a file cannot be written
      */
-    public void writeTo(RunFolder folder, String predictions, String pictures, String previews) {
+    public void writeTo(RunFolder folder, String predictions, String pictures) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());
         folder.write("utility.csv", utility().csv());
         folder.write(
                 "report.html",
-                ReportPage.html(this, predictions, pictures, previews, SyntheticFolder.of(folder.path())));
+                html(predictions, pictures));
     }
 
-    /** Renders predictions of the final model in a trainer's state folder or, without one, of its synthetic U-Net. */
-    public String predictions(Path trainer, RunSettings settings, List<SiteFolder> tested) {
+    private String html(String predictions, String pictures) {
+        Utility utility = utility();
+        List<String> page = new ArrayList<>();
+        alarms.forEach(alarm -> page.add(Html.paragraph("alarm", alarm)));
+        page.add(Html.heading("Is the model better than a hospital’s own?"));
+        page.add(new HospitalAnswer(scores, rounds.finalScores()).html());
+        var healthy = new HealthyPatients(scores);
+        healthy.summary().ifPresent(text -> page.add(Html.note(text) + Html.table(healthy.table())));
+        page.add(Html.note(TERMS));
+        page.add(Html.paragraph("private", "This page shows real images. Do not publish it with the data set."));
+        page.add(Html.heading("Predictions for test patients") + predictions);
+        page.add(Html.heading("What the synthetic data set is worth"));
+        page.add(Html.verdict(utility.verdict()));
+        page.add(Html.table(diceTable(scores)) + Html.note(SCORE_LEGEND));
+        rounds.results().forEach(result -> page.add(Html.note(result)));
+        page.add(Html.heading("Real and synthetic images") + pictures);
+        if (!utility.sites().isEmpty()) {
+            page.add(Html.details(
+                    "What each site gains or loses",
+                    Html.table(utility.siteTable().withoutEmptyColumns()),
+                    Html.note(utility.legend())));
+        }
+        return Html.page("AsynDGAN run " + run, page);
+    }
+
+    /** Returns one row per U-Net, with its mean Dice and, if there are several classes, that of each. */
+    public static TextTable diceTable(List<UNetScore> scores) {
+        Set<String> all = scores.get(0).score().classes().keySet();
+        Set<String> classes = all.size() > 1 ? all : Set.of();
+        List<String> header = new ArrayList<>(List.of("U-Net trained on", "Dice"));
+        classes.forEach(name -> header.add("Dice of " + ClassColours.displayName(name)));
+        List<List<String>> rows = new ArrayList<>();
+        for (UNetScore uNet : scores) {
+            TrainingSet set = uNet.trainedOn();
+            List<String> row = new ArrayList<>(List.of(set.label(), Utility.diceOf(set, scores).text(3)));
+            classes.forEach(name -> row.add(TextTable.decimal(uNet.score().of(List.of(name)).dice(), 3)));
+            rows.add(row);
+        }
+        return new TextTable(header, rows);
+    }
+
+    /** Renders predictions of the final model in a run's folder or, without one, of its synthetic U-Net. */
+    public String predictions(Path folder, RunSettings settings, List<SiteFolder> tested) {
         Optional<UNetScore> ofFinal = scores.stream()
                 .filter(score -> score.trainedOn().equals(TrainingSet.FINAL))
                 .findFirst();
         return PredictionExamples.html(
-                trainer.resolve(ofFinal.isPresent() ? ModelFiles.FINAL : ModelFiles.NETWORK),
+                folder.resolve(ofFinal.isPresent() ? ModelFiles.FINAL : ModelFiles.NETWORK),
                 ofFinal.orElse(scores.get(0)),
                 settings,
                 tested);
@@ -139,43 +177,4 @@ public record RunReport(
 
     @JsonIgnoreProperties("patients")
     private interface WithoutPatients {}
-
-    /**
-     * The Kafka traffic and the share of one site. Bytes are counted as stored by the broker.
-     *
-     * @param images number of real training images, which stayed at the site
-     * @param batches number of batches that the site answered
-     * @param gradients number of gradients that were folded
-     * @param share empty if the generator has not reported it
-     */
-    @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    public record SiteTraffic(
-            String name,
-            long images,
-            long batches,
-            long gradients,
-            long bytesIn,
-            long bytesOut,
-            Optional<SiteShare> share) {}
-
-    /**
-     * A summary of the GAN's training.
-     *
-     * @param generator the generator's {@code parameters} and {@code stepsPerSecond}, if it has reported them
-     * @param copyCheck a description of the sites' copy check results
-     * @param warnings the generator's warnings about the new masks
-     * @param method says which generator made the data set
-     * @param draftLoss the draft network's loss by step; empty without a draft
-     * @param adversarialLoss the adversarial loss by site and step
-     * @param discriminatorLoss the discriminator loss by site and step; empty for a site that does not share it
-     */
-    public record GanSummary(
-            long steps,
-            Map<String, Number> generator,
-            String copyCheck,
-            List<String> warnings,
-            String method,
-            Map<Long, Double> draftLoss,
-            Map<String, Map<Long, Double>> adversarialLoss,
-            Map<String, Map<Long, Double>> discriminatorLoss) {}
 }

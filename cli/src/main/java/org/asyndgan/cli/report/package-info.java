@@ -1,6 +1,6 @@
 /**
  * The reports of runs and evaluations, with all their HTML, charts and pictures. They show real images.
  *
- * <p>{@code RunReport} holds the results, and {@code ResultPage} lays them out.
+ * <p>{@code RunReport} holds the results, and lays them out.
  */
 package org.asyndgan.cli.report;

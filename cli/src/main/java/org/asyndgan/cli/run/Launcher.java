@@ -10,7 +10,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.localstack.ClassArchive;
 
 /**
  * Starts subcommands as child processes, with this process's Java runtime, class path and JVM options.
@@ -70,7 +69,7 @@ public final class Launcher {
 
     private static WorkerProcess start(String name, Path log, ProcessBuilder builder) {
         builder.redirectInput(Path.of("/dev/null").toFile());
-        builder.environment().put("CLASSPATH", ClassArchive.ofWorkers().classPath());
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         builder.environment().remove("JDK_JAVA_OPTIONS"); // the child already inherits these options
         builder.environment().put("OMP_NUM_THREADS", "1");
         builder.environment().put("OMP_WAIT_POLICY", "PASSIVE");
@@ -93,7 +92,6 @@ public final class Launcher {
         // A child computes on one thread, so use the serial collector and limit JIT compilation.
         command.addAll(List.of("-XX:+UseSerialGC", "-Djava.awt.headless=true"));
         command.addAll(COMPILE_LATE);
-        command.addAll(ClassArchive.ofWorkers().flags());
         command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(logging);
         command.addAll(javaOptions);
@@ -113,11 +111,10 @@ public final class Launcher {
         command.add(collectors.get(collectors.size() - 1));
     }
 
-    /** Returns the JVM options that a child inherits, omitting the agent, class archive and terminal options. */
+    /** Returns the JVM options that a child inherits, omitting the agent and terminal options. */
     static List<String> inherited(List<String> options) {
         return options.stream()
                 .filter(option -> option.matches("-[-DX].*"))
-                .filter(option -> !option.startsWith("-XX:SharedArchiveFile="))
                 .filter(option -> !option.startsWith("-Dorg.asyndgan.terminal="))
                 .toList();
     }

@@ -27,9 +27,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
-import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
@@ -55,7 +53,6 @@ public final class LocalRun {
     public static final int STOPPED = 130;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final long LONG_RUN_STEPS = 1000;
 
     private final RunFolder folder;
     private final RunSettings run;
@@ -69,7 +66,6 @@ public final class LocalRun {
     private final List<UnattendedSite> sites;
     private final Baselines baselines;
     private final StopSignal stop;
-    private final Thread archiving = new Thread(() -> ClassArchive.ofWorkers().make(), "class-archive");
 
     /**
      * Prepares a run whose settings have been saved in {@code folder}.
@@ -113,11 +109,11 @@ public final class LocalRun {
                 workers;
                 baselines) {
             start();
-            try (RunTail<RunEvent> events = RunTail.events(link, run, data.siteIds());
-                    RunTail<Preview> previews = RunTail.previews(link, run)) {
-                BooleanSupplier read = () -> recorder.add(events.poll(), previews.poll());
+            try (RunTail<RunEvent> events = RunTail.events(link, run, data.siteIds())) {
+                BooleanSupplier read = () -> recorder.add(events.poll());
                 prepare(read);
-                startBackgroundWork();
+                // The page starts after the generator's first step, so as not to delay that.
+page.start(workers);
                 trainGenerator(read);
                 // The baselines read the samples, so they must stop first.
                 try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
@@ -128,24 +124,13 @@ public final class LocalRun {
                     screen.note("The data set is written to " + RunOutcome.shown(synthetic.path()));
                     outcome = report(samples, trainUNets(read, samples), copies);
                 }
-            } finally {
-                endArchiving(); // must run before stop.close() lets the JVM exit
-            }
+            } 
         } catch (CancellationException e) {
             return STOPPED;
         }
         screen.result(outcome.lines(isDemo));
         copies.requireNone();
         return 0;
-    }
-
-    private void endArchiving() {
-        archiving.interrupt();
-        try {
-            archiving.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Starts the run and waits until the generator publishes it. If the run is finished, workers exit at once. */
@@ -185,15 +170,6 @@ public final class LocalRun {
             });
         }
         folder.markBegun();
-    }
-
-    /** Starts what the generator does not need. This follows its first step, so as not to delay that. */
-    private void startBackgroundWork() {
-        page.start(workers);
-        // The class archive speeds up later starts, but is not worth its cost in a short run on few cores.
-        if (run.steps() >= LONG_RUN_STEPS || Runtime.getRuntime().availableProcessors() > 2) {
-            archiving.start();
-        }
     }
 
     private void trainGenerator(BooleanSupplier read) {
@@ -257,8 +233,8 @@ public final class LocalRun {
         if (run.hasRounds()) {
             followRounds(read);
         }
-        await(read, baselines::areDone);
-        List<UNetScore> scores = new ArrayList<>(SegmentationTrainer.scoresIn(folder.stateOf(SEGMENTER)));
+        List<UNetScore> scores = new ArrayList<>(data.scoresIn(folder.stateOf(SEGMENTER)));
+await(read, baselines::areDone);
         scores.addAll(baselines.finished());
         baselines.close();
         return scores;
@@ -320,7 +296,7 @@ public final class LocalRun {
         SyntheticFolder.of(folder.path())
                 .addResults(samples, run, scores, rounds.validation(), Optional.of(copies.description()));
         List<String> copyAlarms = copies.alarms();
-        List<String> warnings = recorder.writeReport(folder, scores, rounds, samples, stack.broker(), copyAlarms)
+        List<String> warnings = recorder.writeReport(folder, scores, rounds, samples, copyAlarms)
                 .alarms();
         warnings.forEach(screen::note);
         return new RunOutcome(

@@ -5,14 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 
@@ -30,7 +28,7 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
         Map<String, List<String>> commands = new LinkedHashMap<>();
         commands.put(GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
         data.siteNames().forEach(site -> commands.put("site-" + site, site(site)));
-        commands.put(SEGMENTER, segmenter(data));
+        commands.put(SEGMENTER, segmenter());
         return commands;
     }
 
@@ -76,17 +74,12 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
         return of("site", flags);
     }
 
-    private List<String> segmenter(LocalData data) {
-        List<String> flags = labelMap(LabelMapping.parse(folder.local().labelMap()));
-        flags.addAll(List.of("--score-only", "--accept=all"));
+    private List<String> segmenter() {
+List<String> flags = new ArrayList<>(List.of("--no-dataset"));
         if (!folder.local().properties().containsKey("asyndgan.segmenter.round-minutes")) {
             // The sites share one machine, and a site that fails ends the run.
             flags.add("--round-minutes=" + SegmenterProperties.MAX_ROUND_MINUTES);
         }
-        flags.add(data.folder().sites().stream()
-                .filter(site -> !site.cases(Split.TEST).isEmpty())
-                .map(site -> folder.data().resolve(site.name()).toString())
-                .collect(Collectors.joining(",", "--test=", "")));
         return of("segment", flags);
     }
 

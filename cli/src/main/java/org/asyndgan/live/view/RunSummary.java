@@ -8,10 +8,9 @@ import org.asyndgan.runtime.page.ClassColours;
  * The data shown on the page, except for series and images. In its JSON form, unknown numbers are null, and timestamps
  * are Unix time in milliseconds.
  *
- * @param state waiting for sites, training at the sites, training, no step, finished, published or scored
+ * @param state waiting for sites, training at the sites, training, no step, finished or published
  * @param stage what the generator is training; empty before the sites have joined and after the last step
  * @param idleMillis time since the latest record from the generator or a trainer
- * @param scores one map per segmentation network, oldest first, with keys such as {@code dice} and {@code dice.mercy}
  * @param classes the legend of the masks
  * @param alerts alert messages, most urgent first
  * @param activities activity feed, most recent first
@@ -26,7 +25,6 @@ public record RunSummary(
         int epoch,
         Double stepsPerSecond,
         Long idleMillis,
-        List<Map<String, Double>> scores,
         List<SiteRow> sites,
         List<Long> previewSteps,
         List<ProbeMask> probes,

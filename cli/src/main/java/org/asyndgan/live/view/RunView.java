@@ -2,11 +2,8 @@ package org.asyndgan.live.view;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +15,11 @@ import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.Published;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.EventData.Trained;
-import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Preview;
@@ -45,7 +40,6 @@ public final class RunView {
     static final int MAX_SERIES = 4096;
 
     private static final int POINTS = 1024;
-    private static final int MAX_SCORES = 16;
     private static final long MAX_PREVIEW_BYTES = 96L << 20;
 
     private final RunSettings run;
@@ -54,9 +48,8 @@ public final class RunView {
     private final ProbeImages previews = new ProbeImages(MAX_PREVIEW_BYTES);
     private final WorkerMessages messages = new WorkerMessages();
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
-    private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
     private final Set<String> datasetWarnings = new LinkedHashSet<>();
-    private final Map<Alerts.Kind, List<String>> warnings = new EnumMap<>(Alerts.Kind.class);
+    private List<String> stall = List.of();
     private final Map<String, String> provenance = new TreeMap<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private Optional<EventData.Round> round = Optional.empty();
@@ -77,7 +70,7 @@ public final class RunView {
         return run;
     }
 
-    /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
+    /** Adds an event whose source the transport has verified. Site events never affect series. */
     public synchronized void event(RunEvent event) {
         messages.add(event);
         if (!(event.data() instanceof SiteStatus)) {
@@ -89,7 +82,7 @@ public final class RunView {
         seen(event.at());
         EventData data = event.data();
         if (data instanceof Started started) {
-            warnings.remove(Alerts.Kind.STALL);
+            stall = List.of();
             provenance.put("generator parameters", Long.toString(started.parameters()));
             provenance.put("generator engine", started.engine());
             provenance.put("generator java", started.javaVersion());
@@ -99,10 +92,8 @@ public final class RunView {
         } else if (data instanceof Drafted drafted) {
             plot(series, event);
             stepsPerSecond = drafted.stepsPerSecond();
-        } else if (data instanceof Trained || data instanceof Validated) {
+        } else if (data instanceof Trained ) {
             plot(segmentation, event);
-        } else if (data instanceof Scored) {
-            scored(Scalars.of(event).values());
         } else if (data instanceof EventData.Round now) {
             round = Optional.of(now);
         } else if (data instanceof SiteChanged change) {
@@ -110,7 +101,7 @@ public final class RunView {
         } else if (data instanceof Alerts alerts && alerts.kind() == Alerts.Kind.DATASET_WARNING) {
             datasetWarnings.addAll(alerts.messages());
         } else if (data instanceof Alerts alerts) {
-            warnings.put(alerts.kind(), alerts.messages());
+            stall = alerts.messages();
         } else if (data instanceof Published published) {
             isPublished |= published.isComplete();
         }
@@ -120,19 +111,6 @@ public final class RunView {
         Scalars scalars = Scalars.of(event);
         long at = event.at().toEpochMilli();
         scalars.values().forEach((name, value) -> target.put(name, scalars.step(), at, value));
-    }
-
-    private List<String> warnings(Alerts.Kind kind) {
-        return warnings.getOrDefault(kind, List.of());
-    }
-
-    /** Records a score. A run may have several trainers, and a restarted trainer sends its score again. */
-    private void scored(Map<String, Double> score) {
-        scores.remove(score);
-        scores.addLast(score);
-        if (scores.size() > MAX_SCORES) {
-            scores.removeFirst();
-        }
     }
 
     /** Adds a journal record written at the given time. */
@@ -177,7 +155,6 @@ public final class RunView {
                 lastRecord
                         .map(at -> Math.max(0, Duration.between(at, now).toMillis()))
                         .orElse(null),
-                List.copyOf(scores),
                 rows,
                 previews.steps(),
                 previews.probes(run.isRgb()),
@@ -221,16 +198,13 @@ public final class RunView {
     }
 
     private String state(Instant now) {
-        if (isFinished() && !scores.isEmpty()) {
-            return "scored";
-        }
         if (isFinished()) {
             return isPublished ? "published" : "finished";
         }
         if (lastStep.isEmpty() && sites.values().stream().anyMatch(SiteStatistics::isTraining)) {
             return "training at the sites";
         }
-        if (lastStep.isEmpty() || !warnings(Alerts.Kind.STALL).isEmpty()) {
+        if (lastStep.isEmpty() || !stall.isEmpty()) {
             return "waiting for sites";
         }
         return isStalled(now) ? "no step" : "training";
@@ -239,7 +213,6 @@ public final class RunView {
     private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows) {
         List<String> alerts = new ArrayList<>();
         String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
-        List<String> stall = warnings(Alerts.Kind.STALL);
         if (!isPublished) {
             alerts.addAll(stall);
         }
@@ -270,9 +243,6 @@ public final class RunView {
         }
         round.ifPresent(latest -> alerts.addAll(latest.warnings()));
         alerts.addAll(datasetWarnings);
-        if (state(now).equals("training")) {
-            alerts.addAll(warnings(Alerts.Kind.PACE));
-        }
         return alerts;
     }
 

@@ -3,11 +3,8 @@ package org.asyndgan.live.view;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.protocol.EventData.Drafted;
-import org.asyndgan.protocol.EventData.Score;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.EventData.Trained;
-import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.RunEvent;
 
 /**
@@ -28,10 +25,8 @@ public record Scalars(long step, Map<String, Double> values) {
         } else if (event.data() instanceof Trained trained) {
             return new Scalars(
                     trained.step(), Map.of("loss", trained.loss(), "stepsPerSecond", trained.stepsPerSecond()));
-        } else if (event.data() instanceof Validated validated) {
-            return new Scalars(validated.step(), Map.of("validationDice", validated.dice()));
-        }
-        return new Scalars(0, event.data() instanceof Scored scored ? ofScores(scored) : Map.of());
+        } 
+        return new Scalars(0,  Map.of());
     }
 
     private static Map<String, Double> ofStep(Stepped stepped) {
@@ -48,20 +43,6 @@ public record Scalars(long step, Map<String, Double> values) {
             part.discriminatorLoss().ifPresent(loss -> values.put("discriminatorLoss." + site, loss));
             part.realScore().ifPresent(score -> values.put("realScore." + site, score));
         });
-        return values;
-    }
-
-    private static Map<String, Double> ofScores(Scored scored) {
-        Map<String, Double> values = new TreeMap<>();
-        for (Score score : scored.scores()) {
-            String suffix = score.subset().isEmpty() ? "" : "." + score.subset();
-            values.put("patients" + suffix, (double) score.patients());
-            values.put("dice" + suffix, score.dice());
-            values.put("sensitivity" + suffix, score.sensitivity());
-            values.put("specificity" + suffix, score.specificity());
-            values.put("hd95" + suffix, score.hd95());
-        }
-        values.values().removeIf(value -> !Double.isFinite(value));
         return values;
     }
 }

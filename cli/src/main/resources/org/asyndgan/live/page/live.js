@@ -88,16 +88,12 @@ function showBadge(text, tone) {
 function showRun() {
   find('run-name').textContent = run.run;
   document.title = `${run.run}: step ${run.step} – AsynDGAN live`;
-  const tone = { training: 'good', 'training at the sites': 'good', scored: 'good', published: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
+  const tone = { training: 'good', 'training at the sites': 'good', published: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
   showBadge(run.state, tone);
   find('stage').textContent = run.stage && `stage: ${run.stage};`;
   find('age').textContent = run.idleMillis === null ? 'no events yet' : `last event ${duration(run.idleMillis)} ago`;
   find('big-step').textContent = number(run.step) + (run.steps ? ` / ${number(run.steps)}` : '');
   find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} per second` : 'steps';
-  const score = run.scores.at(-1);
-  find('big-dice').textContent = number(score?.dice ?? null);
-  find('big-dice-label').textContent = (score ? `Dice on ${number(score.patients ?? null)} test patients` : 'Dice')
-    + (run.scores.length > 1 ? `, latest of ${run.scores.length} networks` : '');
   const isOver = run.step >= run.steps;
   const present = run.sites.filter((site) => site.state === (isOver ? 'finished' : 'active'));
   find('big-sites').textContent = `${present.length} of ${run.sites.length}`;
@@ -115,8 +111,6 @@ function showRun() {
   fill(find('rounds'), run.rounds, (text) => element('p', text));
   find('no-feed').hidden = run.activities.length > 0;
   fill(find('feed'), run.activities, activityItem);
-  find('scores-place').hidden = run.scores.length === 0;
-  fill(find('scores').tBodies[0], run.scores, scoreRows);
   fillKinds();
 }
 
@@ -131,17 +125,6 @@ function activityItem({ at, source, text }) {
   const item = element('li');
   item.append(element('span', clock(at), 'when'), element('span', source, 'who'), element('span', text, 'what'));
   return item;
-}
-
-function scoreRows(score, index) {
-  const suffixes = Object.keys(score).filter((name) => /^dice($|\.)/.test(name)).map((name) => name.slice('dice'.length));
-  return suffixes.map((suffix) => {
-    const row = element('tr');
-    const network = run.scores.length > 1 ? `network ${index + 1}: ` : '';
-    row.append(element('th', network + (suffix.slice(1) || 'all')), ...['patients', 'dice', 'sensitivity', 'specificity', 'hd95'].map(
-      (measure) => element('td', number(score[measure + suffix] ?? null))));
-    return row;
-  });
 }
 
 function fillKinds() {
@@ -184,13 +167,13 @@ function showSeries() {
 }
 
 async function showSegmentation() {
-  find('no-segmentation').hidden = run.segmentationNames.length > 0 || run.scores.length > 0;
+  find('no-segmentation').hidden = run.segmentationNames.length > 0;
   segmentation = run.segmentationNames.length ? await json('api/segmentation') : undefined;
   renderSegmentation();
 }
 
 function segmentationNames() {
-  return run.segmentationNames.filter((name) => name === 'loss' || name === 'validationDice');
+  return run.segmentationNames.filter((name) => name === 'loss');
 }
 
 function renderSegmentation() {

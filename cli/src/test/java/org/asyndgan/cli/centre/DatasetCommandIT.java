@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.Asyndgan;
@@ -27,9 +26,6 @@ import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.unet.TrainingSet;
-import org.asyndgan.unet.UNetScore;
-import org.asyndgan.unet.dice.SegmentationScore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,9 +48,7 @@ class DatasetCommandIT {
         RunSettings run = RunSettings.DEFAULT.with("name", "tiny").with("image.size", 8);
         List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
         RunAdmin.open(link, run, sites);
-        Path scores = folder.resolve("score.json");
-        new UNetScore(TrainingSet.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
-        String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
+        String[] dataset = {"dataset", brokers, registry, "--out=" + out};
 
         assertThat(outputOf(dataset)).contains("has not published", "ADG-712");
         assertThat(out).doesNotExist();
@@ -69,7 +63,7 @@ class DatasetCommandIT {
         assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
         assertThat(out.resolve("README.md"))
                 .content()
-                .contains("run tiny", "400 steps", "of 2 sites", "seed 7", "| this data set | 3 | 0.750 | 2.0 |");
+                .contains("run tiny", "400 steps", "of 2 sites", "seed 7", "Not evaluated at the centre");
 
         assertThat(outputOf(dataset)).contains("nothing was changed");
 
@@ -80,10 +74,6 @@ class DatasetCommandIT {
         }
         RunAdmin.finish(link, second);
         assertThat(outputOf(dataset)).contains("ADG-460", "run second");
-    }
-
-    private static SegmentationScore score() {
-        return new SegmentationScore(24, 0.75, 0.8, 0.9, 2, 0.75, Map.of());
     }
 
     private static List<SyntheticSample> samples(int count) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the Compose stack: up, down during training, up until the model is scored, down, and up once more.
+ * Runs the Compose stack: up, down during training, up until the U-Net is trained, down, and up once more.
  *
  * <p>The images are those of {@link Images}. Grafana is included if {@code GRAFANA_IMAGE} is set.
  */
@@ -132,21 +132,20 @@ class ComposeStackIT {
         stack("down");
 
         up(ALL);
-        await("score", () -> state("segmenter").equals("exited 0"));
+        await("the U-Net", () -> state("segmenter").equals("exited 0"));
         awaitEnd(
                 "segmenter", "generator", "site-cytology", "site-fluorescence-a", "site-fluorescence-b", "site-tissue");
         assertThat(startedAt()).as("step at which the generator resumed").isBetween(3, STEPS - 1);
         assertThat(log("generator")).contains("Finished step=" + STEPS);
-        byte[] score = scores();
-        assertThat(new ObjectMapper().readTree(score).findValue("dice").asDouble())
-                .isBetween(0.0, 1.0);
+        byte[] uNet = uNet();
+assertThat(uNet).isNotEmpty();
         assertThatPrometheusKnowsWhatTheDashboardsShow();
         stack("down");
 
         up("generator", "segmenter");
         awaitEnd("generator", "segmenter");
         assertThat(log("generator")).contains("Finished step=" + STEPS).doesNotContain("Stepped", "Published");
-        assertThat(scores()).isEqualTo(score);
+        assertThat(uNet()).isEqualTo(uNet);
     }
 
     private void awaitEnd(String... workers) {
@@ -176,8 +175,6 @@ class ComposeStackIT {
         queries.forEach(query -> addNames(query, shown));
         addNames(Files.readString(INFRA.resolve("prometheus/rules.yml")), shown);
         shown.removeAll(ERROR_METRICS);
-        // This run may end before the first measuring window does.
-        shown.remove("asyndgan_generator_site_slowdown");
         // This stack has no certificates.
         shown.remove("asyndgan_certificate_left_days");
         assertThat(scraped).containsAll(shown);
@@ -248,9 +245,9 @@ class ComposeStackIT {
                         .strip();
     }
 
-    private byte[] scores() throws IOException {
-        Path copy = folder.resolve("score.json");
-        run(List.of("docker", "cp", id("segmenter") + ":/state/demo/segmenter/score.json", copy.toString()));
+    private byte[] uNet() throws IOException {
+        Path copy = folder.resolve("network.safetensors");
+        run(List.of("docker", "cp", id("segmenter") + ":/state/demo/segmenter/network.safetensors", copy.toString()));
         return Files.readAllBytes(copy);
     }
 

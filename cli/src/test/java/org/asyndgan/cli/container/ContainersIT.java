@@ -76,7 +76,7 @@ class ContainersIT {
                     .start();
             assertThat(generator.execInContainer("id", "-u").getStdout()).isEqualToIgnoringNewLines("1000");
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(metrics(generator))
-                    .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_sent_bytes_total"));
+                    .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_consumer_lag_records"));
 
             site.withFileSystemBind(DATA, "/data", BindMode.READ_ONLY).start();
 

@@ -90,7 +90,7 @@ class GuidesIT {
         }
         replacements.put("docker compose", hasPlugin ? "docker compose" : "docker-compose");
         replacements.put("--preset default", SMALL_RUN);
-        replacements.put("/data/held-out", "'" + IMAGES + "'");
+        replacements.put("/data/st-mary", "'" + IMAGES + "'");
         replacements.put(
                 "./asyndgan", "\"$JAVA\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + Asyndgan.class.getName());
         run("docker run --detach --init --name " + hospital + " --user root --workdir /home/alice --entrypoint sleep"
@@ -137,7 +137,7 @@ class GuidesIT {
                 .isEqualTo(secret);
 
         start(
-                "./asyndgan site --kit federation/kits/st-mary --data /data/held-out --approval automatic --state st-mary");
+                "./asyndgan site --kit federation/kits/st-mary --data /data/st-mary --approval automatic --state st-mary");
         Command generator = start(next(centreGuide, "asyndgan generator"));
         Awaitility.await()
                 .atMost(PATIENCE)
@@ -151,7 +151,7 @@ class GuidesIT {
         run(next(centreGuide, "segment "));
         run(next(centreGuide, "dataset"));
         assertThat(folder.resolve("synthetic/README.md")).content().contains("2 sites");
-        assertThat(folder.resolve("state/pilot/segmenter/report.html")).exists();
+        assertThat(folder.resolve("state/pilot/segmenter/rounds.json")).exists();
         send("synthetic", "/data/synthetic");
         atHospital("chmod -R a+rX /data/synthetic").output();
         assertThat(atHospital(next(hospitalGuide, "evaluate")).output()).contains("report.html");

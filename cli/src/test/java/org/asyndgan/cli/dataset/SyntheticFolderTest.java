@@ -218,13 +218,13 @@ class SyntheticFolderTest {
         assertThat(card)
                 .contains(
                         "1 synthetic images with their masks.",
-                        "| samples | Dice | HD95, pixels |",
+                        "| samples | Dice |",
                         "for 400 steps",
                         "discriminators of 3 sites",
                         "The generator made the images",
-                        "| this data set | 96 | 0.842 | 6.3 |",
-                        "| all sites' real images | 96 | 0.880 | 6.3 |",
-                        "| one site's real images | 96 | 0.811 | 6.3 |",
+                        "| this data set | 96 | 0.842 |",
+                        "| all sites' real images | 96 | 0.880 |",
+                        "| one site's real images | 96 | 0.811 |",
                         "rank 1 (5)",
                         "Compared with a site’s own images",
                         "Masks: they are new",
@@ -395,7 +395,7 @@ class SyntheticFolderTest {
     void refusesToStartWithoutEnoughDiskSpace() {
         assertThatThrownBy(() -> SyntheticFolder.of(root).requireRoom(3L << 30, 10 << 20))
                 .isInstanceOf(CodedException.class)
-                .hasMessageContainingAll("3.0 GiB", root.resolve("synthetic").toString(), "10 MiB", "ADG-712");
+                .hasMessageContainingAll("3072 MiB", root.resolve("synthetic").toString(), "10 MiB", "ADG-712");
     }
 
     private SyntheticFolder written(RunSettings run, int count) {

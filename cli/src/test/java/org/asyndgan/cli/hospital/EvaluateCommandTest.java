@@ -104,7 +104,7 @@ class EvaluateCommandTest {
 
     private static UNetScore score(TrainingSet.Kind kind, int patients, int percent) {
         var pixels = new ConfusionMatrix(percent, 100 - percent, 100 - percent, 100 - percent);
-        var patient = new PatientScore(Map.of("liver", new PatientScore.Result(pixels, 1)), 1);
+        var patient = new PatientScore(Map.of("liver", new PatientScore.Result(pixels)), 1);
         return UNetScore.of(
                 new TrainingSet(kind, List.of("mercy")), 1, Map.of("mercy", Collections.nCopies(patients, patient)));
     }

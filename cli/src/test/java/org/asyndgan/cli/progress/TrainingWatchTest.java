@@ -11,8 +11,6 @@ import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
-import org.asyndgan.protocol.EventData.SiteStep;
-import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.SiteId;
@@ -23,34 +21,6 @@ class TrainingWatchTest {
     private static final SiteId MERCY = new SiteId("mercy");
 
     private final TrainingWatch watch = new TrainingWatch();
-
-    @Test
-    void countsFoldsOnceWhenANewEpochRepeatsAStep() {
-        stepped(MERCY, 1, 1, 0.9);
-        stepped(MERCY, 2, 1, 0.8);
-        stepped(MERCY, 3, 2, 0.7);
-
-        // Back at the snapshot of step 1.
-        stepped(MERCY, 2, 1, 0.6);
-        stepped(MERCY, 3, 1, 0.5);
-
-        assertThat(watch.folds(MERCY)).isEqualTo(3);
-        assertThat(watch.steps(MERCY).keySet()).containsExactly(1L, 2L, 3L);
-        assertThat(watch.steps(MERCY).values())
-                .extracting(SiteStep::adversarialLoss)
-                .containsExactly(0.9, 0.6, 0.5);
-        assertThat(watch.steps(MERCY).values())
-                .allMatch(part -> part.discriminatorLoss().isPresent());
-    }
-
-    @Test
-    void hasNoLossOfASiteWhoseOnlyStepWasLost() {
-        stepped(MERCY, 1, 1, 0.9);
-        stepped(new SiteId("st-mary"), 1, 1, 0.4);
-
-        assertThat(watch.steps(MERCY)).isEmpty();
-        assertThat(watch.folds(MERCY)).isZero();
-    }
 
     @Test
     void notesASiteThatDoesNotTakePart() {
@@ -79,15 +49,10 @@ class TrainingWatchTest {
     }
 
     @Test
-    void keepsTheDraftsLossApartFromTheDiscriminators() {
+    void countsTheStepsOfTheDraft() {
         watch.see(new RunEvent(
                 "generator", Instant.EPOCH, 1, "", new Drafted(3, OptionalDouble.of(0.4), Map.of(MERCY, 2))));
         assertThat(watch.step()).isOne();
-
-        stepped(MERCY, 2, 1, 0.9);
-        assertThat(watch.draftLosses()).isEqualTo(Map.of(1L, 0.4));
-        assertThat(watch.steps(MERCY)).containsOnlyKeys(2L);
-        assertThat(watch.folds(MERCY)).isEqualTo(3);
     }
 
     @Test
@@ -99,14 +64,6 @@ class TrainingWatchTest {
     }
 
     @Test
-    void givesNoAdviceOnASlowSiteBecauseAllShareOneMachine() {
-        assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.BOTTLENECK_CHANGED, "mercy"))))
-                .isEmpty();
-        assertThat(TrainingWatch.noteOf(event(Alerts.of(Alerts.Kind.PACE, "mercy"))))
-                .isEmpty();
-    }
-
-    @Test
     void keepsAMaskWarningOnceWhenARestartRepeatsIt() {
         TrainingWatch restarted = new TrainingWatch();
         var event = event(Alerts.of(Alerts.Kind.DATASET_WARNING, "lost"));
@@ -115,12 +72,6 @@ class TrainingWatchTest {
         restarted.see(event);
 
         assertThat(restarted.datasetWarnings()).containsExactly("lost");
-    }
-
-    private void stepped(SiteId site, long step, int folds, double loss) {
-        var part = new SiteStep(folds, 0, 1, loss, 0.5, OptionalDouble.of(0.1), OptionalDouble.empty());
-        watch.see(
-                new RunEvent("generator", Instant.EPOCH, step, "", new Stepped(10, 100, 1e-4, 0, Map.of(site, part))));
     }
 
     private static RunEvent event(EventData data) {

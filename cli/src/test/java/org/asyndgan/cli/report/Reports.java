@@ -3,9 +3,6 @@ package org.asyndgan.cli.report;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.TrainingSet.Kind;
@@ -33,13 +30,13 @@ public final class Reports {
         return Arrays.stream(dice)
                 .mapToLong(one -> Math.round(1000 * one))
                 .mapToObj(hits -> new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000))
-                .map(pixels -> new PatientScore.Result(pixels, 6.25))
+                .map(pixels -> new PatientScore.Result(pixels))
                 .map(result -> new PatientScore(Map.of("255", result), 1))
                 .toList();
     }
 
     static SegmentationScore score(double dice, Map<String, SegmentationScore> classes) {
-        return new SegmentationScore(24, dice, 0.861, 0.978, 6.25, 0.83, classes);
+        return new SegmentationScore(24, dice, 0.861, 0.978, 0.83, classes);
     }
 
     static RunReport of(UNetScore... scores) {
@@ -47,27 +44,6 @@ public final class Reports {
     }
 
     static RunReport of(List<String> warnings, UNetScore... scores) {
-        var gan = new RunReport.GanSummary(
-                400,
-                Map.of("parameters", 1_960_257, "stepsPerSecond", 3.14),
-                "The copy check ran at 1 of 1 site and raised no alarm.",
-                warnings,
-                "Each image is a refined draft.",
-                Map.of(1L, 0.4),
-                Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
-                Map.of("mercy", Map.of()));
-        var site = new RunReport.SiteTraffic(
-                "mercy", 40, 401, 400, 3_355_443, 25_690_112, Optional.of(new SiteShare(0.5, 0.25, 0.25, 0.5)));
-        return new RunReport(
-                        "demo",
-                        7,
-                        List.of(),
-                        List.of(scores),
-                        321.4,
-                        Map.of("mode", "async <default>"),
-                        Optional.empty(),
-                        List.of(),
-                        RoundResult.NONE)
-                .with(List.of(site), gan);
+        return new RunReport("demo", 7, List.of(scores), 321.4, Map.of("mode", "async"), warnings, RoundResult.NONE);
     }
 }

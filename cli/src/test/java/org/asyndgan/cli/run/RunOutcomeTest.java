@@ -83,7 +83,7 @@ class RunOutcomeTest {
         for (String site : SITES) {
             long hits = Math.round(1000 * diceAtSite.applyAsDouble(site));
             var pixels = new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000);
-            var result = new PatientScore.Result(pixels, 1);
+            var result = new PatientScore.Result(pixels);
             patients.put(site, Collections.nCopies(5, new PatientScore(Map.of("255", result), 1)));
         }
         return UNetScore.of(trainedOn, 96, patients);

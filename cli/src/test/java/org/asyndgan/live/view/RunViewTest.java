@@ -17,14 +17,11 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
-import org.asyndgan.protocol.EventData.Score;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.EventData.Stepped;
-import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Participation;
@@ -125,27 +122,13 @@ class RunViewTest {
     }
 
     @Test
-    void keepsTheScoresOfTwoTrainersApart() {
-        var first = new Scored(List.of(new Score("", 5, 0.775, 1, 1, 2)));
-        var second = new Scored(List.of(new Score("", 33, 0.612, 1, 1, Double.NaN)));
-
-        List.of(first, second, second).forEach(this::ofCentre);
-
-        assertThat(view.summary(START).scores())
-                .containsExactly(
-                        Map.of("patients", 5.0, "dice", 0.775, "sensitivity", 1.0, "specificity", 1.0, "hd95", 2.0),
-                        Map.of("patients", 33.0, "dice", 0.612, "sensitivity", 1.0, "specificity", 1.0));
-    }
-
-    @Test
     void ignoresGeneratorAndTrainerEventsFromSites() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RunEvent("site/mercy", START, 1, "", new Validated(1, 0.99)));
+                .isThrownBy(() -> new RunEvent("site/mercy", START, 1, "", new EventData.Trained(1, 0.99, 1)));
         view.event(new RunEvent("site/mercy", START, 1L << 60, "scored, dice 0.99", new SiteStatus(7, false)));
 
         var summary = view.summary(START);
         assertThat(summary.steps()).isEqualTo(100);
-        assertThat(summary.scores()).isEmpty();
         assertThat(summary.provenance()).containsEntry("run seed", "1").doesNotContainValue("7");
         assertThat(summary.seriesNames()).isEmpty();
         assertThat(summary.segmentationNames()).isEmpty();
@@ -246,22 +229,6 @@ class RunViewTest {
             publish(0, FoldRecord.Status.JOINED, START);
             assertThat(state(START)).isEqualTo("active");
             assertThat(view.summary(START).alerts()).isEmpty();
-        }
-
-        @Test
-        void asLimitingWhileTheGeneratorSaysSoAndTheRunTrains() {
-            view.record(record(1, List.of(fold(0, 1)), List.of()), START);
-            ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 3.0"));
-            ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 2.0"));
-            assertThat(view.summary(START).alerts()).containsExactly("mercy 2.0");
-            assertThat(view.summary(START).activities()).isEmpty();
-
-            ofCentre(Alerts.of(Alerts.Kind.PACE));
-            assertThat(view.summary(START).alerts()).isEmpty();
-
-            ofCentre(Alerts.of(Alerts.Kind.PACE, "mercy 2.0"));
-            view.record(finished(MERCY), START);
-            assertThat(view.summary(START).alerts()).doesNotContain("mercy 2.0");
         }
 
         @Test

@@ -1,7 +1,5 @@
 package org.asyndgan.discriminator.page;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -40,7 +38,7 @@ import org.asyndgan.runtime.telemetry.WorkerHealth;
 @Controller("/")
 @ExecuteOn(TaskExecutors.BLOCKING)
 record SiteController(
-        SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health, MeterRegistry meters) {
+        SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health) {
 
     private static final String PAGE = "index.html";
 
@@ -64,14 +62,7 @@ record SiteController(
                 view.summary(Instant.now()),
                 decisions.pause().orElse(null),
                 health.waitingFor(),
-                bytes("asyndgan.kafka.sent"),
-                bytes("asyndgan.kafka.received"),
                 token.text());
-    }
-
-    private Double bytes(String meter) {
-        FunctionCounter counter = meters.find(meter).functionCounter();
-        return counter == null ? null : (Double) counter.count();
     }
 
     @Get("/api/series")
@@ -198,14 +189,10 @@ record SiteController(
      *
      * @param pause the entry that has paused the site; null if it is not paused
      * @param waitingFor what the worker is waiting for
-     * @param bytesSent total over all Kafka clients of this process; null until they exist
-     * @param bytesReceived total over all Kafka clients of this process; null until they exist
      */
     record SiteStatus(
             SiteView.Summary site,
             AuditEntry pause,
             String waitingFor,
-            Double bytesSent,
-            Double bytesReceived,
             String token) {}
 }

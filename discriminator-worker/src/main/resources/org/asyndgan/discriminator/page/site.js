@@ -1,7 +1,7 @@
 // A site's own page. It polls its worker every two seconds while it is visible.
 import { needsPerson, showAudit } from './audit.js';
 import { Chart, csv } from './charts.js';
-import { bytes, duration, element, number, save } from './format.js';
+import { duration, element, number, save } from './format.js';
 import { cell, overlay, picture, showLegend, sized } from './pictures.js';
 
 const find = (id) => document.getElementById(id);
@@ -72,8 +72,6 @@ function show() {
   document.title = `${audit.site}: ${site.state} – AsynDGAN site`;
   for (const section of document.querySelectorAll('.of-run')) section.hidden = !facts;
   find('big-batches').textContent = number(site.batches);
-  find('big-received').textContent = bytes(worker.bytesReceived);
-  find('big-sent').textContent = bytes(worker.bytesSent);
   const pause = worker.pause && `Paused by ${worker.pause.by} at ${worker.pause.at.slice(0, 19).replace('T', ' ')} UTC. ${worker.pause.text ?? ''}`;
   const waiting = pause ? [] : audit.runs.filter(needsPerson).map((run) => `Run ${run.run} needs your attention; see Runs below.`);
   const alerts = [pause, ...waiting, site.problem].filter((text) => text);
@@ -300,8 +298,6 @@ function showWire() {
     ['Outgoing: losses on real images', scores, 'with their scores; set by --send-real-scores'],
     ['Outgoing: Dice scores', number(site.rounds.scores), 'of the synthetic U-Net and of the final model, each beside that of your own U-Net'],
     ['Outgoing: weights', number(site.rounds.updates), 'of the U-Net, after a round of fine-tuning on your images; only with --send-weights'],
-    ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
-    ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],
     ['Kept on site: real images', number(facts.trainingImages), 'with file names and patient ids'],
     ['Kept on site: discriminator', `${number(facts.parameters)} parameters`, 'trained on your images'],
   ];

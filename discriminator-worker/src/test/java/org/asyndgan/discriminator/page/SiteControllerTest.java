@@ -2,7 +2,6 @@ package org.asyndgan.discriminator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -64,7 +63,7 @@ class SiteControllerTest {
     void showsTheDenoisersVerdictAndReconstructionsUntilTheImagesAreReleased() {
         DenoiserPlan plan = SmallSite.plan(SmallSite.RUN, SmallSite.patients(10));
         var shown = new SiteView();
-        var controller = new SiteController(shown, decisions, token, new WorkerHealth(), new SimpleMeterRegistry());
+        var controller = new SiteController(shown, decisions, token, new WorkerHealth());
         shown.opened(plan.run(), plan.masks(), 1, false, "");
         shown.denoiser(DenoiserTraining.completed(plan));
         shown.denoised(SmallSite.draft(plan.run(), plan.masks(), 0));

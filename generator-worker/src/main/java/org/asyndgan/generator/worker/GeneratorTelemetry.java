@@ -77,18 +77,16 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Telemetry telemetry;
     private final Consumer<Preview> previews;
     private final Runnable checkStop;
-    private final boolean reportsPace;
     private final StepTelemetry steps;
     private final WaitTelemetry waits;
     private long masksReportedNanos = System.nanoTime();
 
     GeneratorTelemetry(
-            RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop, boolean reportsPace) {
+            RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop) {
         this.run = run;
         this.telemetry = telemetry;
         this.previews = previews;
         this.checkStop = checkStop;
-        this.reportsPace = reportsPace;
         this.steps = new StepTelemetry(run, telemetry);
         this.waits = new WaitTelemetry(run, telemetry);
     }
@@ -125,10 +123,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
         waits.beginPoll(loop);
     }
 
-    void endPoll(int work, long blockedNanos) {
-        waits.endPoll(work, blockedNanos);
-    }
-
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
         steps.recorded(record, reports, generator);
@@ -139,9 +133,6 @@ final class GeneratorTelemetry implements GeneratorObserver {
                             member -> datasetWarning(
                                     "Warning: site " + member.site()
                                             + " has no denoiser, so the data set gets no cases in its style. The site's log says why."));
-        }
-        if (reportsPace && !record.folds().isEmpty()) {
-            waits.reportPace(record, generator);
         }
     }
 

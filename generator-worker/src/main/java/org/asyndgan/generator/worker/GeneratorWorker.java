@@ -60,7 +60,6 @@ public final class GeneratorWorker implements WorkerRole {
     private final Set<SiteId> sites;
     private final Set<SiteId> without;
     private final Path results;
-    private final boolean reportsPace;
     private boolean isAnnounced;
     private boolean isFinished;
 
@@ -68,10 +67,7 @@ public final class GeneratorWorker implements WorkerRole {
             WorkerProperties worker,
             GeneratorProperties properties,
             LinkSettings link,
-            WorkerArguments arguments,
-            Optional<Worker.Embedded> embedded) {
-        // Advice on one site's cores or network makes no sense if all sites share this process.
-        this.reportsPace = embedded.isEmpty();
+            WorkerArguments arguments) {
         this.worker = worker;
         if (worker.run() == null) {
             throw SettingsException.missing("asyndgan.run (--run)", "the name of the run to create or resume");
@@ -120,7 +116,7 @@ public final class GeneratorWorker implements WorkerRole {
         RunSettings run = context.run();
         if (isFinished && Files.exists(generatorFile(run)) && !awaitsSamples(run)) {
             return new FinishedRun(
-                    new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop, reportsPace));
+                    new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop));
         }
         requireWritableResults(run);
         OpenRun open = new OpenRun(context);
@@ -227,7 +223,7 @@ public final class GeneratorWorker implements WorkerRole {
             lock.use(context::checkStop);
             LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(link, run));
             this.telemetry = new GeneratorTelemetry(
-                    run, context.telemetry(), previews::send, this::checkInterruption, reportsPace);
+                    run, context.telemetry(), previews::send, this::checkInterruption);
         }
 
         /** Called during long operations. None follows a step that is in no snapshot, so none is saved. */
@@ -287,9 +283,7 @@ public final class GeneratorWorker implements WorkerRole {
                 }
                 return 1;
             }
-            int work = loop.pollOnce();
-            telemetry.endPoll(work, topics.blockedNanos());
-            return work;
+            return loop.pollOnce();
         }
 
         /** Writes the same file as the run did. After an erasure the file differs, so the data set is revised too. */

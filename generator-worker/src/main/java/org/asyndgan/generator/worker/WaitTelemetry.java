@@ -5,19 +5,13 @@ import static org.asyndgan.runtime.telemetry.EventType.info;
 import static org.asyndgan.runtime.telemetry.EventType.warn;
 
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.generator.algorithm.GeneratorLoop;
-import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.SiteChanged;
-import org.asyndgan.protocol.FoldMode;
-import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
@@ -25,7 +19,7 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Telemetry;
 
-/** Reports what the generator waits for: the sites' states, a stalled run, and the site that limits its pace. */
+/** Reports what the generator waits for: the sites' states, and a stalled run. */
 final class WaitTelemetry {
 
     private static final EventType PARTICIPATION = info("participation")
@@ -41,18 +35,11 @@ final class WaitTelemetry {
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
             .problem("sites", "");
-    private static final EventType SLOWDOWN =
-            debug("slowdown").gauge("asyndgan.generator.site.slowdown", "slowdown", "site");
-    private static final EventType PACED = debug("paced").publishedWithoutText().problem("pace of the run", "{reason}");
-    private static final EventType BOTTLENECK = info("bottleneck").published();
 
     private final RunSettings run;
     private final Telemetry telemetry;
     private final Map<SiteId, Participation> participations = new HashMap<>();
-    private final Bottleneck bottleneck = new Bottleneck();
-    private Set<SiteId> awaited = Set.of();
     private String stall = "";
-    private long pollEndNanos;
 
     WaitTelemetry(RunSettings run, Telemetry telemetry) {
         this.run = run;
@@ -76,16 +63,8 @@ final class WaitTelemetry {
         });
         Set<SiteId> missing = loop.missingSites();
         reportStall(stallOf(loop, missing));
-        awaited = loop.awaited();
-        Set<SiteId> named = missing.isEmpty() ? awaited : missing;
+        Set<SiteId> named = missing.isEmpty() ? loop.awaited() : missing;
         telemetry.health().waitFor(named.isEmpty() ? "a participating site" : "sites " + names(named));
-    }
-
-    /** Accounts for the time since the previous poll. A poll that did work may first have blocked for its record. */
-    void endPoll(int work, long blockedNanos) {
-        long elapsed = System.nanoTime() - pollEndNanos;
-        pollEndNanos += elapsed;
-        bottleneck.elapsed(elapsed, work == 0 ? elapsed : blockedNanos, awaited);
     }
 
     private void reportParticipation(SiteId site, Participation participation) {
@@ -160,48 +139,6 @@ final class WaitTelemetry {
                     .with("reason", reason)
                     .emit();
         }
-    }
-
-    /** Reports the current figures after each window, but logs only when the limiting site changes. */
-    void reportPace(FoldRecord record, CentralGenerator generator) {
-        Optional<SiteId> before = bottleneck.limiting();
-        Set<SiteId> joined = new HashSet<>(generator.members().keySet());
-        joined.removeIf(site -> generator.members().get(site).status() != FoldRecord.Status.JOINED
-                || !generator.state().isNeeded(site));
-        Map<SiteId, Double> slowdowns = bottleneck.stepped(record.folds().size(), joined);
-        if (slowdowns.isEmpty()) {
-            return;
-        }
-        generator.members().keySet().forEach(site -> telemetry
-                .event(SLOWDOWN)
-                .with("site", site)
-                .with("slowdown", slowdowns.getOrDefault(site, 1.0))
-                .emit());
-        Optional<String> advice = bottleneck.limiting().map(site -> adviceOn(site, slowdowns.get(site)));
-        telemetry
-                .event(PACED)
-                .data(new Alerts(Alerts.Kind.PACE, advice.stream().toList()))
-                .with("reason", advice.orElse(""))
-                .emit();
-        if (!bottleneck.limiting().equals(before)) {
-            String reason = advice.orElse("No single site limits the run any longer.");
-            telemetry
-                    .event(BOTTLENECK)
-                    .data(Alerts.of(Alerts.Kind.BOTTLENECK_CHANGED, reason))
-                    .with("reason", reason)
-                    .emit();
-        }
-    }
-
-    private String adviceOn(SiteId site, double slowdown) {
-        return String.format(
-                Locale.ROOT,
-                "Site %1$s limits the run, which would be up to %2$.1f times as fast if the site kept up with the others."
-                        + " Give it more cores or a GPU, or, in a federation, restart the generator with --without %1$s,"
-                        + " which continues with the others. If its network is slow, use %3$s in the next run.",
-                site,
-                slowdown,
-                run.mode() == FoldMode.SYNC ? "--mode async" : "a higher --max-staleness");
     }
 
     static String names(Set<SiteId> sites) {

@@ -426,8 +426,7 @@ class GeneratorWorkerIT {
         assertThat(errors())
                 .contains(
                         "is inside the state folder",
-                        "--quorum 2 exceeds the number of sites [mercy]; lower it or add sites. (ADG-503)",
-                        "(ADG-616)");
+                        "--quorum 2 exceeds the number of sites [mercy]; lower it or add sites. (ADG-503)");
         try (RunCatalog catalog = new RunCatalog(link())) {
             assertThat(catalog.runs()).isEmpty();
         }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.metrics.JmxReporter;
 
 /**
  * Connection settings for the Kafka cluster.
@@ -60,9 +59,6 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
         properties.putIfAbsent("default.api.timeout.ms", Math.toIntExact(timeout.toMillis()));
         properties.putIfAbsent("request.timeout.ms", Math.toIntExact(timeout.toMillis()));
         properties.putIfAbsent("enable.metrics.push", false);
-        String reporters = client.getOrDefault("metric.reporters", JmxReporter.class.getName());
-        properties.put(
-                "metric.reporters", ClientTraffic.class.getName() + (reporters.isBlank() ? "" : "," + reporters));
         // Let the OS size the buffers. Kafka's default of 64 KiB allows only 2 MB/s at a round trip of 30 ms.
         properties.putIfAbsent("receive.buffer.bytes", -1);
         properties.putIfAbsent("send.buffer.bytes", -1);

@@ -1,11 +1,9 @@
 package org.asyndgan.localstack;
 
-import java.io.File;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -60,17 +58,6 @@ public final class LocalBroker implements AutoCloseable {
     /** Returns the port that the broker listens on for clients. */
     public int port() {
         return port;
-    }
-
-    /**
-     * Returns a topic's size on disk in bytes, or 0 if it does not exist. Reads the files directly, because Kafka's
-     * describeLogDirs fails in a chroot, whose mount table has no root entry.
-     */
-    public long bytesOf(String topic) {
-        File[] segments = folder.resolve(topic + "-0").toFile().listFiles((parent, name) -> name.endsWith(".log"));
-        return segments == null
-                ? 0
-                : Arrays.stream(segments).mapToLong(File::length).sum();
     }
 
     /**

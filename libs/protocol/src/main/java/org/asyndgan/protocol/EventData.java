@@ -59,10 +59,6 @@ public sealed interface EventData {
         public enum Kind {
             /** The run cannot continue. */
             STALL,
-            /** A site limits the run; sent after every measurement. */
-            PACE,
-            /** Another site limits the run, or none does any longer. */
-            BOTTLENECK_CHANGED,
             /** A caveat about the data set. */
             DATASET_WARNING
         }
@@ -85,12 +81,6 @@ public sealed interface EventData {
     /** The U-Net has taken a step on synthetic samples. */
     record Trained(long step, double loss, double stepsPerSecond) implements EventData {}
 
-    /** The U-Net was validated after one of its steps. */
-    record Validated(long step, double dice) implements EventData {}
-
-    /** The U-Net was tested. Scores over too few patients are omitted. */
-    record Scored(List<Score> scores) implements EventData {}
-
     /**
      * The progress of the rounds at the sites.
      *
@@ -98,7 +88,4 @@ public sealed interface EventData {
      * @param awaited the sites whose replies the trainer waits for; empty once the rounds are over
      */
     record Round(int round, List<SiteId> awaited, List<String> results, List<String> warnings) implements EventData {}
-
-    /** Mean scores over test patients. The subset is a site's name, "class NAME", or empty for all. */
-    record Score(String subset, int patients, double dice, double sensitivity, double specificity, double hd95) {}
 }

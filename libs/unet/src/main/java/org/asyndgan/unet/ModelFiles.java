@@ -21,6 +21,9 @@ public final class ModelFiles {
     /** The metadata of {@link #OWN} that counts the training patients whom it has not seen. */
     public static final String WITHHELD_PATIENTS = "withheldPatients";
 
+    /** The metadata of a trainer's U-Nets that counts the synthetic samples. */
+    public static final String SAMPLES = "samples";
+
     /** What to tell a user who has asked for the final model, and got the U-Net from synthetic images. */
     public static final String NOT_FINE_TUNED =
             "It is not a fine-tuned final model, which exists only once the rounds are over, and only if a site has sent weights.";

@@ -264,7 +264,7 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** Returns the mean validation Dice in [0, 1]; empty unless the last step ran a validation. */
-    public OptionalDouble validationDice() {
+    OptionalDouble validationDice() {
         return validationDice;
     }
 
@@ -345,7 +345,7 @@ public final class SegmentationTraining implements AutoCloseable {
             List<LabelMap> found = predict(images(batch));
             for (int i = 0; i < found.size(); i++) {
                 scorer.add(
-                        "", batch.get(i).labels(), batch.get(i).unlabelled(), found.get(i), 1, new double[] {1, 1, 1});
+                        "", batch.get(i).labels(), batch.get(i).unlabelled(), found.get(i));
             }
         }
         return scorer.score().dice();

@@ -1,5 +1,8 @@
 package org.asyndgan.unet;
 
+import org.asyndgan.nn.network.StateDictionary;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +14,6 @@ import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
-import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.protocol.RunSettings;
@@ -28,6 +30,14 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
     /** The region of all classes together, such as the whole tumour; scored if there are several classes. */
     public static final String FOREGROUND = "foreground";
 
+    /** Scores a saved U-Net of this run, which was trained on so many samples. */
+    public UNetScore score(TrainingSet trainedOn, int samples, NetworkFile file) {
+        try (Network network = run.uNet().open(0)) {
+            StateDictionary.assign(network.parameters(), file.tensors());
+            return score(trainedOn, samples, new Segmenter(run, network));
+        }
+    }
+
     /** Scores a network against the label files, on their own grid and per patient. */
     UNetScore score(TrainingSet trainedOn, int samples, Segmenter segmenter) {
         Map<String, List<PatientScore>> bySite = new TreeMap<>();
@@ -37,14 +47,11 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
             Progress.forEach("test cases of " + site.name(), site.cases(Split.TEST), files -> {
                 LoadedCase loaded =
                         LoadedCase.read(site, files, labels, run.image().plane());
-                Scan scan = loaded.scan();
                 alone.add(
                         files.group(),
                         loaded.classes(run.classTable()),
                         loaded.unlabelled(run.classTable()),
-                        segmenter.predict(scan),
-                        scan.slices(),
-                        scan.spacing());
+                        segmenter.predict(loaded.scan()));
             });
             if (!site.cases(Split.TEST).isEmpty()) {
                 bySite.put(site.name(), alone.patients());

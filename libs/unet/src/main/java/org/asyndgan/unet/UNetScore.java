@@ -3,11 +3,6 @@ package org.asyndgan.unet;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,11 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.unet.dice.PatientScore;
 import org.asyndgan.unet.dice.SegmentationScore;
 
@@ -39,8 +30,6 @@ public record UNetScore(
         SegmentationScore score,
         Map<String, SegmentationScore> sites,
         Map<String, List<PatientScore>> patients) {
-
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     public UNetScore {
         Objects.requireNonNull(trainedOn, "the training set is missing");
@@ -74,23 +63,6 @@ public record UNetScore(
                 .mapToInt(SegmentationScore::patients)
                 .max()
                 .orElse(score.patients());
-    }
-
-    public static UNetScore read(Path file) {
-        try {
-            return JSON.readValue(file.toFile(), UNetScore.class);
-        } catch (IOException e) {
-            throw new CodedException(
-                    ErrorCode.SCORE_UNREADABLE,
-                    "The score in " + file + " cannot be read: " + FileErrors.reason(e)
-                            + ". Use the score.json of a trainer that has finished; see its log.",
-                    e);
-        }
-    }
-
-    /** Writes the score atomically as JSON. */
-    public void writeTo(Path file) throws IOException {
-        PrivateFiles.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
     }
 
     /** The name of the training set, which the JSON repeats for people and scripts. */

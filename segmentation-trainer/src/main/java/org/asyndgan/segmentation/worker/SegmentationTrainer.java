@@ -1,5 +1,7 @@
 package org.asyndgan.segmentation.worker;
 
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.SampleFile;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Files;
@@ -18,11 +20,9 @@ import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.WorkerRole;
-import org.asyndgan.runtime.setting.SettingsException;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
-import org.asyndgan.unet.UNetScore;
 
 /** The worker that trains a U-Net on a run's synthetic data set, and has the sites validate and fine-tune it. */
 @Singleton
@@ -32,49 +32,30 @@ public final class SegmentationTrainer implements WorkerRole {
     /** The worker's name in events, snapshots and the state folder. */
     public static final String NAME = "segmenter";
 
-    /** File with the {@link org.asyndgan.unet.UNetScore} of the U-Net trained on synthetic data, written after the network file. */
-    public static final String SCORE_FILE = "score.json";
-
-    /** File with the score of the final model, if any site has fine-tuned it. */
-    public static final String FINAL_SCORE_FILE = "final-score.json";
-
     /** File with the {@link org.asyndgan.segmentation.algorithm.RoundResult}, written last. */
     public static final String ROUNDS_FILE = "rounds.json";
 
     private final SegmenterProperties properties;
     private final WorkerProperties worker;
     private final LinkSettings link;
-    private final Optional<Consumer<TrainerResult>> report;
+    private final Optional<DatasetWriter> writer;
 
-    /** Validates the local settings immediately, because the run may not start for days. */
     SegmentationTrainer(
-            SegmenterProperties properties, WorkerProperties worker, LinkSettings link, Optional<Report> report) {
-        for (String folder : properties.testFolders()) {
-            if (!Files.exists(Path.of(folder))) {
-                throw SettingsException.refused("--test folder " + folder + " does not exist; check the path");
-            }
-        }
+            SegmenterProperties properties, WorkerProperties worker, LinkSettings link, Optional<WriterBean> bean) {
         this.properties = properties;
         this.worker = worker;
         this.link = link;
-        this.report = report.map(Report::consumer);
+        this.writer = bean.map(WriterBean::writer);
     }
 
     /**
-     * Runs until the rounds are over and any test images are scored, or the process is stopped.
+     * Runs until the rounds are over, or the process is stopped.
      *
-     * @param report receives the result before the rounds, after the validation, and at the end
+     * @param writer is called before the rounds, after the validation, and at the end
      * @return the exit code, see {@link Worker#run}
      */
-    public static int run(WorkerArguments arguments, Optional<Consumer<TrainerResult>> report) {
-        return Worker.run(NAME, arguments, report.map(Report::new).stream().toArray());
-    }
-
-    /** Reads the scores in a finished trainer's state folder: that of the synthetic U-Net, and any of a final model. */
-    public static List<UNetScore> scoresIn(Path state) {
-        UNetScore synthetic = UNetScore.read(state.resolve(SCORE_FILE));
-        Path ofFinal = state.resolve(FINAL_SCORE_FILE);
-        return Files.exists(ofFinal) ? List.of(synthetic, UNetScore.read(ofFinal)) : List.of(synthetic);
+    public static int run(WorkerArguments arguments, Optional<DatasetWriter> writer) {
+        return Worker.run(NAME, arguments, writer.map(WriterBean::new).stream().toArray());
     }
 
     /** A trainer that has a folder for the run, but no results, was stopped early. One without a folder asks the brokers. */
@@ -100,12 +81,18 @@ public final class SegmentationTrainer implements WorkerRole {
             telemetry.repeating();
         }
         SegmenterTask task =
-                context.own(new SegmenterTask(context.run(), properties, context.state(), inbox, telemetry, report));
+                context.own(new SegmenterTask(context.run(), properties, context.state(), inbox, telemetry, writer));
         task.recover();
         return task;
     }
 
-    record Report(Consumer<TrainerResult> consumer) {}
+    /** Writes the data set as files into the trainer's state folder, with the sites' verdict so far. */
+    @FunctionalInterface
+    public interface DatasetWriter {
+        void write(Path state, RunSettings run, SampleFile samples, DatasetValidation validation);
+    }
+
+    record WriterBean(DatasetWriter writer) {}
 
     private record TopicInbox(RunTail<SyntheticSample> samples, RunCatalog catalog, RunContext context)
             implements SampleInbox {

@@ -28,7 +28,7 @@ public final class TestScores {
     }
 
     static PatientScore.Result result(ConfusionMatrix pixels) {
-        return new PatientScore.Result(pixels, 6.25);
+        return new PatientScore.Result(pixels);
     }
 
     static TrainingSet own(String... sites) {

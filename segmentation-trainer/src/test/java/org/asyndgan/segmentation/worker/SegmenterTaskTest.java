@@ -2,14 +2,11 @@ package org.asyndgan.segmentation.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,22 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskComparison;
-import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
-import org.asyndgan.protocol.EventData.Score;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Trained;
-import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
@@ -42,19 +32,12 @@ import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.port.TrainerRoundLog;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.runtime.telemetry.Meters;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
-import org.asyndgan.unet.SegmentationData;
-import org.asyndgan.unet.UNetScore;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import reactor.core.publisher.Mono;
 
 /** Small U-Nets, with a queue of samples for the topic. */
 class SegmenterTaskTest implements SampleInbox {
@@ -83,16 +66,11 @@ class SegmenterTaskTest implements SampleInbox {
     private final List<RunEvent> events = new ArrayList<>();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final WorkerHealth health = new WorkerHealth();
-    private TrainerResult result;
+    private int writtenSamples;
     private boolean isRunFinished = true;
 
-    @BeforeEach
-    void writeSite() throws IOException {
-        writeSite("mercy", 5);
-    }
-
     @Test
-    void trainsOnceTheDataSetIsCompleteAndScoresAllCases() throws IOException {
+    void trainsOnceTheDataSetIsCompleteAndWritesIt() throws IOException {
         try (SegmenterTask task = open("state")) {
             SyntheticSample last = topic.removeLast();
             assertThat(IntStream.range(0, 4).map(turn -> task.pollOnce())).containsExactly(1, 1, 0, 0);
@@ -101,62 +79,11 @@ class SegmenterTaskTest implements SampleInbox {
             finish(task);
         }
 
-        UNetScore score = UNetScore.read(folder.resolve("state/score.json"));
-        assertThat(result.scores()).containsExactly(score);
-        assertThat(score.samples()).isEqualTo(SAMPLES);
-        assertThat(score.score().patients()).isEqualTo(5);
-        assertThat(((Scored) events.get(events.size() - 2).data()).scores())
-                .extracting(Score::subset, Score::patients, Score::dice)
-                .containsExactly(tuple("", 5, score.dice()), tuple("mercy", 5, score.dice()));
+        assertThat(writtenSamples).isEqualTo(SAMPLES);
+assertThat(eventNames()).containsExactly("started", "training", "trained", "finished");
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
-        assertThat(meters.get("asyndgan.segmenter.score")
-                        .tags("measure", "dice", "site", "mercy")
-                        .gauge()
-                        .value())
-                .isEqualTo(score.dice());
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);
-    }
-
-    @Test
-    void trainsTheSameNetworkWithoutAnyRealImage() throws IOException {
-        runToEnd("scored");
-        try (SegmenterTask task = open("state", List.of())) {
-            finish(task);
-        }
-
-        assertThat(result.scores()).isEmpty();
-        assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).tensors())
-                .isEqualTo(NetworkFile.read(folder.resolve("scored/network.safetensors"))
-                        .tensors());
-    }
-
-    @Test
-    void keepsTheRealImagesInAPrivateCacheUntilItIsClosed() throws IOException {
-        Path cache = folder.resolve("state/image-cache");
-        try (SegmenterTask task = open("state")) {
-            finish(task);
-
-            assertThat(Files.getPosixFilePermissions(cache.resolve("mercy")))
-                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-        }
-
-        assertThat(cache).doesNotExist();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {4, 5})
-    void publishesTheValidationDiceOfFivePatientsOnly(int patients) throws IOException {
-        Files.writeString(
-                writeSite("north", patients + 1).resolve("manifest.csv"),
-                IntStream.rangeClosed(1, patients)
-                        .mapToObj(i -> "\n" + i + ".png,validation")
-                        .collect(Collectors.joining("", "file,split\n0.png,test", "")));
-
-        runToEnd("state");
-
-        assertThat(events.stream().anyMatch(event -> event.data() instanceof Validated))
-                .isEqualTo(patients == 5);
     }
 
     @Test
@@ -169,7 +96,7 @@ class SegmenterTaskTest implements SampleInbox {
             finish(task);
         }
 
-        assertThat(result.scores().get(0).samples()).isEqualTo(2);
+        assertThat(writtenSamples).isEqualTo(2);
     }
 
     @Test
@@ -181,20 +108,6 @@ class SegmenterTaskTest implements SampleInbox {
 
             assertThatThrownBy(() -> finish(task)).hasMessageContainingAll("revision was 0 and is now 1", "ADG-306");
         }
-    }
-
-    @Test
-    void publishesNoScoreOfASinglePatient() throws IOException {
-        Files.writeString(
-                folder.resolve("data/mercy/manifest.csv"),
-                "file,split\n0.png,test\n1.png,train\n2.png,train\n3.png,train\n4.png,train\n");
-
-        runToEnd("state");
-
-        assertThat(eventNames()).containsExactly("started", "training", "trained", "scored", "finished");
-        assertThat(((Scored) events.get(3).data()).scores())
-                .as("the scores of the only test patient")
-                .isEmpty();
     }
 
     @Test
@@ -233,7 +146,7 @@ class SegmenterTaskTest implements SampleInbox {
 
     @Test
     void doesNotRepeatAFinishedTraining() {
-        // One poll per sample, step and score.
+        // One poll per sample and step, and one to save the network.
         assertThat(runToEnd("state")).isEqualTo(SAMPLES + STEPS + 1);
         assertThat(runToEnd("state")).isEqualTo(SAMPLES + 1);
     }
@@ -244,62 +157,7 @@ class SegmenterTaskTest implements SampleInbox {
 
         runToEnd("state");
 
-        assertThat(eventNames()).containsSubsequence("snapshotFailed", "scored");
-    }
-
-    @Test
-    void warnsIfTheMaskOfATestCaseIsInTheSyntheticData() throws IOException {
-        runToEnd("clean");
-        assertThat(healthReport()).doesNotContain("mask of a test case");
-
-        // The mask of the last sample.
-        BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
-        IntStream.range(0, 4 * SIDE).forEach(p -> picture.getRaster().setSample(p % SIDE, p / SIDE, 0, 255));
-        for (String kind : List.of("images", "labels")) {
-            ImageIO.write(
-                    picture,
-                    "png",
-                    folder.resolve("data/mercy/" + kind + "/seen.png").toFile());
-        }
-        runToEnd("leaked");
-
-        assertThat(healthReport()).contains("1 synthetic samples have the mask of a test case");
-        assertThat(eventNames()).doesNotContain("testMasksInSyntheticData");
-    }
-
-    @Test
-    void readsNoTrainingCases() {
-        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), null, null, 1);
-        RunSettings run = RUN.with("image.channels", Modality.RGB);
-        SegmentationData scoredOn =
-                TestFolders.read(run, TestFolders.find(run, properties), properties, folder.resolve("cache"));
-
-        assertThat(scoredOn.training()).isEmpty();
-        assertThat(scoredOn.examples().get("tissue")).hasSize(10);
-    }
-
-    @Test
-    void refusesTwoSitesOfOneName() {
-        String data = folder.resolve("data").toString();
-        var properties = new SegmenterProperties(List.of(data + "/mercy", data), null, null, 1);
-
-        assertThatThrownBy(() ->
-                        TestFolders.read(RUN, TestFolders.find(RUN, properties), properties, folder.resolve("cache")))
-                .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
-    }
-
-    @Test
-    void refusesAMissingFolderBeforeThereIsARun() {
-        var properties = new SegmenterProperties(List.of("nowhere"), null, null, 1);
-        var worker = new WorkerProperties(null, "state", 0, false);
-        var link = LinkSettings.plain("127.0.0.1:1", "http://127.0.0.1:1");
-
-        assertThatThrownBy(() -> new SegmentationTrainer(properties, worker, link, Optional.empty()))
-                .hasMessageContainingAll("--test", "nowhere", "ADG-503");
-    }
-
-    private String healthReport() {
-        return Mono.from(health.getResult()).block().getDetails().toString();
+        assertThat(eventNames()).containsSubsequence("snapshotFailed", "finished");
     }
 
     private int runToEnd(String state) {
@@ -319,19 +177,15 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     private SegmenterTask open(String state) {
-        return open(state, List.of(folder.resolve("data").toString()));
-    }
-
-    private SegmenterTask open(String state, List<String> testFolders) {
         topic.clear();
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(testFolders, null, null, 1),
+                new SegmenterProperties(1),
                 folder.resolve(state),
                 this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),
-                Optional.of(found -> result = found));
+                Optional.of((path, run, samples, validation) -> writtenSamples = samples.expected()));
         task.recover();
         return task;
     }
@@ -378,21 +232,6 @@ class SegmenterTaskTest implements SampleInbox {
                         /* denoisers= */ 0,
                         List.of()),
                 FieldOfView.whole(SIDE, SIDE));
-    }
-
-    private Path writeSite(String name, int samples) throws IOException {
-        Path site = folder.resolve("data").resolve(name);
-        for (int example = 0; example < samples; example++) {
-            BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
-            for (int x = 0; x < SIDE; x++) {
-                picture.getRaster().setSample(x, example, 0, 255);
-            }
-            for (String kind : List.of("images", "labels")) {
-                Path file = Files.createDirectories(site.resolve(kind)).resolve(example + ".png");
-                ImageIO.write(picture, "png", file.toFile());
-            }
-        }
-        return site;
     }
 
     private List<String> eventNames() {

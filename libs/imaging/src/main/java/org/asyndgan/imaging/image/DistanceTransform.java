@@ -11,25 +11,7 @@ import java.util.Arrays;
  */
 public final class DistanceTransform {
 
-    /** Represents "no marked pixel". It exceeds any squared distance, but is small enough for exact addition. */
-    private static final double FAR = 1e15;
-
     private DistanceTransform() {}
-
-    /**
-     * Returns the squared distance of each pixel to the nearest marked pixel, row-major, in the spacing's unit.
-     *
-     * @param marked the marked pixels; at least one must be true
-     */
-    public static double[] squared(boolean[] marked, int height, int width, double rowSpacing, double columnSpacing) {
-        double[] distance = new double[marked.length];
-        for (int p = 0; p < marked.length; p++) {
-            distance[p] = marked[p] ? 0 : FAR;
-        }
-        alongAxis(distance, width, height, rowSpacing);
-        alongAxis(distance, 1, width, columnSpacing);
-        return distance;
-    }
 
     /**
      * Transforms one axis of a row-major array in place: d(q) = min over p of spacing² (q - p)² + f(p).

@@ -2,6 +2,7 @@ package org.asyndgan.imaging.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,12 @@ class DistanceTransformTest {
                 marked[random.nextInt(marked.length)] = true;
             }
 
-            assertThat(DistanceTransform.squared(marked, height, width, 1, 1))
+            double[] squares = new double[marked.length];
+Arrays.setAll(squares, p -> marked[p] ? 0 : 1e15);
+DistanceTransform.alongAxis(squares, width, height, 1);
+DistanceTransform.alongAxis(squares, 1, width, 1);
+
+assertThat(squares)
                     .as("seed %d", seed)
                     .isEqualTo(bruteForce(marked, width));
         }

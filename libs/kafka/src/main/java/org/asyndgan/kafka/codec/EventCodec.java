@@ -12,8 +12,6 @@ import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
 import org.asyndgan.protocol.EventData.Round;
-import org.asyndgan.protocol.EventData.Score;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
@@ -21,7 +19,6 @@ import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.EventData.Trained;
-import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunEvent;
@@ -34,8 +31,6 @@ import org.asyndgan.schemas.MasksMadeField;
 import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.PublishedField;
 import org.asyndgan.schemas.RoundField;
-import org.asyndgan.schemas.ScoreField;
-import org.asyndgan.schemas.ScoredField;
 import org.asyndgan.schemas.SharesField;
 import org.asyndgan.schemas.SiteChangedField;
 import org.asyndgan.schemas.SiteStatusField;
@@ -43,7 +38,6 @@ import org.asyndgan.schemas.SiteStepField;
 import org.asyndgan.schemas.StartedField;
 import org.asyndgan.schemas.SteppedField;
 import org.asyndgan.schemas.TrainedField;
-import org.asyndgan.schemas.ValidatedField;
 
 /** Converts the events of a site, or the centre's larger events (with per-site entries) if {@code writer} is empty. */
 record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessage> {
@@ -97,11 +91,6 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
             return new PublishedField(published.samples(), published.count());
         } else if (data instanceof Trained trained) {
             return new TrainedField(trained.step(), trained.loss(), trained.stepsPerSecond());
-        } else if (data instanceof Validated validated) {
-            return new ValidatedField(validated.step(), validated.dice());
-        } else if (data instanceof Scored scored) {
-            return new ScoredField(
-                    scored.scores().stream().map(EventCodec::encodeScore).toList());
         }
         return null;
     }
@@ -133,11 +122,6 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
         } else if (field instanceof TrainedField trained) {
             long step = Fields.atLeast(0, "step", trained.getStep());
             return new Trained(step, trained.getLoss(), trained.getStepsPerSecond());
-        } else if (field instanceof ValidatedField validated) {
-            return new Validated(Fields.atLeast(0, "step", validated.getStep()), validated.getDice());
-        } else if (field instanceof ScoredField scored) {
-            return new Scored(
-                    scored.getScores().stream().map(EventCodec::decodeScore).toList());
         }
         return EventData.NONE;
     }
@@ -178,22 +162,6 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
                 step.getFakeScore(),
                 optional(step.getDiscriminatorLoss()),
                 optional(step.getRealScore()));
-    }
-
-    private static ScoreField encodeScore(Score score) {
-        return new ScoreField(
-                score.subset(), score.patients(), score.dice(), score.sensitivity(), score.specificity(), score.hd95());
-    }
-
-    private static Score decodeScore(ScoreField score) {
-        String subset = score.getSubset().isEmpty() ? "" : Fields.name("subset", score.getSubset());
-        return new Score(
-                subset,
-                score.getPatients(),
-                score.getDice(),
-                score.getSensitivity(),
-                score.getSpecificity(),
-                score.getHd95());
     }
 
     private static <V, F> Map<String, F> byName(Map<SiteId, V> values, Function<V, F> encode) {

@@ -182,11 +182,6 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
         return Optional.of(decode(inputs.get(record.topic()), record));
     }
 
-    /** How long the latest {@link #poll} waited for a record. */
-    public long blockedNanos() {
-        return inbox.blockedNanos();
-    }
-
     private Arrival decode(Input input, ConsumerRecord<String, byte[]> record) {
         SiteId site = input.site();
         long offset = record.offset();

@@ -50,7 +50,6 @@ public final class LogReader implements AutoCloseable {
     private final Set<TopicPartition> followed = new HashSet<>();
     private TopicPartition lastRead;
     private int streak;
-    private long blockedNanos;
 
     private LogReader(BrokerSettings broker, String name, int fetchWaitMillis) {
         Map<String, Object> properties = broker.properties(name);
@@ -150,15 +149,7 @@ public final class LogReader implements AutoCloseable {
             busy.retainAll(followed);
             consumer.resume(busy);
         }
-        long start = System.nanoTime();
-        Optional<ConsumerRecord<String, byte[]>> next = other.or(() -> fetch(wait, gaps));
-        blockedNanos = System.nanoTime() - start;
-        return next;
-    }
-
-    /** How long the latest {@link #poll} waited for a record. */
-    public long blockedNanos() {
-        return blockedNanos;
+        return other.or(() -> fetch(wait, gaps));
     }
 
     /** Delivers the records from offset {@code from} up to {@code end}, which the topic must have reached. */

@@ -35,8 +35,6 @@ import org.asyndgan.protocol.EventData.Alerts;
 import org.asyndgan.protocol.EventData.Drafted;
 import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
-import org.asyndgan.protocol.EventData.Score;
-import org.asyndgan.protocol.EventData.Scored;
 import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.SiteChanged;
 import org.asyndgan.protocol.EventData.SiteStatus;
@@ -44,7 +42,6 @@ import org.asyndgan.protocol.EventData.SiteStep;
 import org.asyndgan.protocol.EventData.Started;
 import org.asyndgan.protocol.EventData.Stepped;
 import org.asyndgan.protocol.EventData.Trained;
-import org.asyndgan.protocol.EventData.Validated;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
@@ -242,8 +239,6 @@ class RoundTripIT {
                 new MasksMade(1, 2),
                 new Published(1, 2),
                 new Trained(number, value, 0.1),
-                new Validated(number, value),
-                new Scored(List.of(new Score(word, 3, 0.1, 0.2, 0.3, value))),
                 new EventData.Round(2, List.of(MERCY), List.of(word), List.of("a warning")));
 
         assertThat(all).hasSameSizeAs(EventData.class.getPermittedSubclasses());

@@ -1,6 +1,5 @@
 package org.asyndgan.runtime.telemetry;
 
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -13,10 +12,9 @@ import java.util.stream.DoubleStream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
-import org.asyndgan.kafka.ClientTraffic;
 import org.asyndgan.runtime.setting.WorkerProperties;
 
-/** Meters common to all workers: Kafka traffic, consumer lag, memory and disk. */
+/** Meters common to all workers: consumer lag, memory and disk. */
 @Singleton
 final class ProcessMeters implements MeterBinder {
 
@@ -28,12 +26,6 @@ final class ProcessMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry meters) {
-        FunctionCounter.builder("asyndgan.kafka.sent", this, unused -> ClientTraffic.sent())
-                .baseUnit("bytes")
-                .register(meters);
-        FunctionCounter.builder("asyndgan.kafka.received", this, unused -> ClientTraffic.received())
-                .baseUnit("bytes")
-                .register(meters);
         Gauge.builder("asyndgan.kafka.consumer.lag", ProcessMeters::lag)
                 .baseUnit("records")
                 .register(meters);

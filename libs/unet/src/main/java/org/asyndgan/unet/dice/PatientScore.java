@@ -39,7 +39,6 @@ public record PatientScore(Map<String, Result> targets, int classes) {
                 SegmentationScore.mean(byPatient, Result::dice),
                 SegmentationScore.mean(byPatient, one -> one.pixels.sensitivity()),
                 SegmentationScore.mean(byPatient, one -> one.pixels.specificity()),
-                all.hd95,
                 all.dice(),
                 Map.of());
     }
@@ -66,7 +65,7 @@ public record PatientScore(Map<String, Result> targets, int classes) {
     }
 
     /** The result for one class or region. */
-    public record Result(ConfusionMatrix pixels, double hd95) {
+    public record Result(ConfusionMatrix pixels) {
 
         /** The Dice score; NaN if the target is neither annotated nor predicted. */
         public double dice() {
@@ -77,14 +76,13 @@ public record PatientScore(Map<String, Result> targets, int classes) {
             return !Double.isNaN(pixels.sensitivity());
         }
 
-        /** Pools the pixels and averages the distances. */
+        /** Pools the pixels. */
         static Result of(List<Result> parts) {
             return new Result(
                     parts.stream()
                             .map(Result::pixels)
                             .reduce(ConfusionMatrix::plus)
-                            .orElseThrow(),
-                    SegmentationScore.mean(parts, Result::hd95));
+                            .orElseThrow());
         }
     }
 }

@@ -10,17 +10,15 @@ import java.util.function.ToDoubleFunction;
 /**
  * Segmentation metrics on a test set, for one class or averaged over classes.
  *
- * <p>Per class, each metric is a mean over patients. A patient's cases are pooled for Dice, sensitivity and specificity,
- * and averaged for HD95. As in nnU-Net, Dice is undefined for a patient if the class is absent from both
+ * <p>Per class, each metric is a mean over patients. A patient's cases are pooled.
+ * As in nnU-Net, Dice is undefined for a patient if the class is absent from both
  * ground truth and prediction, and 0 if it is only predicted. Regions, and classes that no patient has, are excluded
  * from the average over classes.
  *
  * @param patients the number of test patients; per class, those that have it
- * @param dice the Dice score; all metrics except {@code hd95} are in [0, 1], and any is NaN if no patient defines it
+ * @param dice the Dice score; all metrics are in [0, 1], and any is NaN if no patient defines it
  * @param sensitivity the mean over the patients that have the class
  * @param specificity the mean over the patients that have another class
- * @param hd95 95th percentile Hausdorff distance in millimetres, or in pixels for pictures; a case counts with its
- *     diagonal if only one mask contains the class
  * @param pooledDice the Dice score over the pooled pixels of all patients
  * @param classes the score of each foreground class and then each region, by name; empty in a per-class score
  */
@@ -29,7 +27,6 @@ public record SegmentationScore(
         double dice,
         double sensitivity,
         double specificity,
-        double hd95,
         double pooledDice,
         Map<String, SegmentationScore> classes) {
 
@@ -46,7 +43,6 @@ public record SegmentationScore(
                 mean(shown, SegmentationScore::dice),
                 mean(shown, SegmentationScore::sensitivity),
                 mean(shown, SegmentationScore::specificity),
-                mean(shown, SegmentationScore::hd95),
                 mean(shown, SegmentationScore::pooledDice),
                 classes);
     }

@@ -16,7 +16,7 @@ import org.asyndgan.unet.dice.PatientScore.Result;
  */
 public final class SegmentationScorer {
 
-    private static final Result NOT_ANNOTATED = new Result(new ConfusionMatrix(0, 0, 0, 0), Double.NaN);
+    private static final Result NOT_ANNOTATED = new Result(new ConfusionMatrix(0, 0, 0, 0));
 
     private final Map<String, Set<Integer>> targets;
     private final int classes;
@@ -35,25 +35,17 @@ public final class SegmentationScorer {
     }
 
     /**
-     * Compares the prediction for one picture or volume with its ground truth, where that is annotated. A case with
-     * unknown pixels has no HD95, because part of the true surface is unknown.
+     * Compares the prediction for one picture or volume with its ground truth, where that is annotated.
      *
      * @param truth shape [slices · height, width]
-     * @param slices 1 for a picture
-     * @param spacing the distances between slices, rows and columns in millimetres; {1, 1, 1} for a picture
-     * @throws IllegalArgumentException if the maps differ in size, or their rows do not divide into the slices
+     * @throws IllegalArgumentException if the maps differ in size
      */
     public void add(
-            String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction, int slices, double[] spacing) {
-        int width = truth.width();
-        if (prediction.height() != truth.height() || prediction.width() != width) {
+            String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction) {
+        if (prediction.height() != truth.height() || prediction.width() != truth.width()) {
             throw new IllegalArgumentException("A prediction " + prediction + " cannot be scored against " + truth
                     + "; both need the same height and width");
         }
-        if (slices < 1 || truth.height() % slices != 0) {
-            throw new IllegalArgumentException("The rows of " + truth + " do not divide into " + slices + " slices");
-        }
-        int height = truth.height() / slices;
         Map<String, Result> results = new LinkedHashMap<>();
         int unknown = unlabelled.unknownPixels();
         targets.forEach((name, indices) -> {
@@ -63,8 +55,7 @@ public final class SegmentationScorer {
             }
             boolean[] actual = mask(truth, indices, unlabelled);
             boolean[] found = mask(prediction, indices, unlabelled);
-            double hd95 = unknown > 0 ? Double.NaN : SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
-            results.put(name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown), hd95));
+            results.put(name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown)));
         });
         patients.computeIfAbsent(patient, key -> new ArrayList<>()).add(results);
     }

@@ -15,13 +15,4 @@ final class Masks {
         }
         return LabelMap.adopt(rows.length, rows[0].length(), classes, indices);
     }
-
-    static boolean[] mask(String... rows) {
-        LabelMap labels = labels(10, rows);
-        boolean[] mask = new boolean[labels.size()];
-        for (int p = 0; p < mask.length; p++) {
-            mask[p] = labels.at(p) > 0;
-        }
-        return mask;
-    }
 }

@@ -14,17 +14,14 @@ import org.junit.jupiter.api.Test;
 
 class SegmentationScorerTest {
 
-    private static final double[] UNIT = {1, 1, 1};
-
     private final SegmentationScorer scorer = scorer();
     private int patients;
 
     @Test
     void givesMeansOverPatientsAndPooledDice() {
-        // TP 1, FP 1, FN 1, TN 5: Dice 2/4, sensitivity 1/2, specificity 5/6; outlines 1 pixel apart at
-        // the ends: {0, 1} both ways, 0.95 between.
+        // TP 1, FP 1, FN 1, TN 5: Dice 2/4, sensitivity 1/2, specificity 5/6.
         add(Masks.labels(2, "11..", "...."), Masks.labels(2, ".11.", "...."));
-        // All four right: Dice 1, sensitivity 1, specificity 1, distance 0.
+        // All four right: Dice 1, sensitivity 1, specificity 1.
         add(Masks.labels(2, "1111", "...."), Masks.labels(2, "1111", "...."));
 
         SegmentationScore score = score();
@@ -32,7 +29,6 @@ class SegmentationScorerTest {
         assertThat(score.dice()).isCloseTo(0.75, within(1e-12));
         assertThat(score.sensitivity()).isCloseTo(0.75, within(1e-12));
         assertThat(score.specificity()).isCloseTo(11.0 / 12, within(1e-12));
-        assertThat(score.hd95()).isCloseTo(0.475, within(1e-12));
         // 10 / 12
         assertThat(score.pooledDice()).isCloseTo(5.0 / 6, within(1e-12));
     }
@@ -58,15 +54,13 @@ class SegmentationScorerTest {
 
         SegmentationScore score = score();
 
-        // Of class 2: Dice 0, and the diagonal of 2 x 4 pixels for a distance, over the one image that has it.
+        // Of class 2: Dice 0 over the one image that has it.
         assertThat(score.classes().get("class 2").patients()).isEqualTo(1);
         assertThat(score.classes().get("class 2").dice()).isZero();
-        assertThat(score.classes().get("class 2").hd95()).isCloseTo(Math.sqrt(20), within(1e-12));
         // Not missed where it is not: sensitivity is 0 of 1 image, specificity 1 in all four.
         assertThat(score.classes().get("class 2").sensitivity()).isZero();
         assertThat(score.classes().get("class 2").specificity()).isEqualTo(1);
         assertThat(score.dice()).isEqualTo(0.5);
-        assertThat(score.hd95()).isCloseTo(Math.sqrt(20) / 2, within(1e-12));
     }
 
     @Test
@@ -107,7 +101,7 @@ class SegmentationScorerTest {
     void averagesPatientsOfSeveralScorers() {
         SegmentationScorer other = scorer();
         add(Masks.labels(2, "11.."), Masks.labels(2, "11.."));
-        other.add("other", Masks.labels(2, "11.."), Unlabelled.NONE, Masks.labels(2, "..11"), 1, UNIT);
+        other.add("other", Masks.labels(2, "11.."), Unlabelled.NONE, Masks.labels(2, "..11"));
 
         SegmentationScore both = PatientScore.mean(
                 List.of(scorer.patients().get(0), other.patients().get(0)));
@@ -129,15 +123,14 @@ class SegmentationScorerTest {
     }
 
     @Test
-    void poolsThePixelsOfAPatientAndAveragesTheDistances() {
-        scorer.add("a", Masks.labels(2, "111."), Unlabelled.NONE, Masks.labels(2, "111."), 1, UNIT);
-        scorer.add("a", Masks.labels(2, "1..."), Unlabelled.NONE, Masks.labels(2, "..1."), 1, UNIT);
-        scorer.add("b", Masks.labels(2, "1..."), Unlabelled.NONE, Masks.labels(2, "1..."), 1, UNIT);
+    void poolsThePixelsOfAPatient() {
+        scorer.add("a", Masks.labels(2, "111."), Unlabelled.NONE, Masks.labels(2, "111."));
+        scorer.add("a", Masks.labels(2, "1..."), Unlabelled.NONE, Masks.labels(2, "..1."));
+        scorer.add("b", Masks.labels(2, "1..."), Unlabelled.NONE, Masks.labels(2, "1..."));
 
-        // Patient a: TP 3, FP 1, FN 1, so Dice 3/4; distances 0 and 2. Patient b is exact.
+        // Patient a: TP 3, FP 1, FN 1, so Dice 3/4. Patient b is exact.
         assertThat(score().patients()).isEqualTo(2);
         assertThat(score().dice()).isEqualTo(0.875);
-        assertThat(score().hd95()).isEqualTo(0.5);
     }
 
     @Test
@@ -148,23 +141,6 @@ class SegmentationScorerTest {
         assertThat(score().classes().get("whole").dice()).isEqualTo(1);
     }
 
-    @Test
-    void measuresAVolumeInMillimetres() {
-        double[] spacing = {12, 1.5, 2};
-        scorer.add(
-                "a",
-                Masks.labels(3, "1..", "...", "..2", "...", "...", "..."),
-                Unlabelled.NONE,
-                Masks.labels(3, "...", "...", "...", "...", "...", "..1"),
-                2,
-                spacing);
-
-        // One slice, two rows and two columns apart: √(12² + 3² + 4²). Class 2 is missed: the diagonal.
-        assertThat(score().classes().get("class 1").hd95()).isCloseTo(13, within(1e-9));
-        assertThat(score().classes().get("class 2").hd95())
-                .isCloseTo(Math.sqrt(24 * 24 + 4.5 * 4.5 + 6 * 6), within(1e-9));
-    }
-
     private static SegmentationScorer scorer() {
         Map<String, Set<Integer>> targets = new LinkedHashMap<>();
         List.of(1, 2, 3).forEach(k -> targets.put("class " + k, Set.of(k)));
@@ -173,7 +149,7 @@ class SegmentationScorerTest {
     }
 
     private void add(LabelMap truth, LabelMap prediction) {
-        scorer.add("patient " + patients++, truth, Unlabelled.NONE, prediction, 1, UNIT);
+        scorer.add("patient " + patients++, truth, Unlabelled.NONE, prediction);
     }
 
     private SegmentationScore score() {

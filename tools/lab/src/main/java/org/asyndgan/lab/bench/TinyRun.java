@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
@@ -70,7 +69,6 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties, 
         for (int i = 0; i < SITES.size(); i++) {
             Squares.write(images.resolve(SITES.get(i)), side, i == 0 ? 20 : casesOfLargest, new SplittableRandom(i));
         }
-        ClassArchive.ofWorkers().make(); // these workers are restarted many times
         return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
     }
 }

@@ -12,7 +12,6 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 import picocli.CommandLine.Command;
@@ -55,8 +54,8 @@ public final class CompareCommand implements Runnable {
         if (seeds < 1) {
             throw new IllegalArgumentException("--seeds " + seeds + " must be at least 1");
         }
-        List<UNetScore> own = SegmentationTrainer.scoresIn(folder.stateOf(WorkerCommands.SEGMENTER));
         LocalData data = LocalData.of(folder);
+        List<UNetScore> own = data.scoresIn(folder.stateOf(WorkerCommands.SEGMENTER));
         List<TrainingSet> choices = new ArrayList<>(TrainingSet.all(data.siteNames()));
         choices.remove(TrainingSet.ASYNDGAN);
 

@@ -1,15 +1,14 @@
 package org.asyndgan.lab.experiment;
 
+import org.asyndgan.cli.report.RunReport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongConsumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.report.ContactSheet;
 import org.asyndgan.cli.report.Html;
-import org.asyndgan.cli.report.ResultPage;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -102,6 +101,6 @@ public final class Experiment {
         folder.writeJson("utility.json", utility);
         folder.writeText(
                 "report.html",
-                new ResultPage("AsynDGAN experiment", List.of(), scores, Map.of(), "", sheets, List.of()).html());
+                Html.page("AsynDGAN experiment", List.of(Html.verdict(utility.verdict()), Html.table(RunReport.diceTable(scores)), sheets)));
     }
 }

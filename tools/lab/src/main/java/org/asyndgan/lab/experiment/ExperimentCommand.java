@@ -1,5 +1,6 @@
 package org.asyndgan.lab.experiment;
 
+import org.asyndgan.cli.report.RunReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
-import org.asyndgan.cli.report.ScoreTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -114,10 +114,9 @@ public final class ExperimentCommand implements Runnable {
     }
 
     static void print(List<UNetScore> scores, Screen screen) {
-        ScoreTable table = new ScoreTable(scores);
         Utility utility = Utility.of(scores);
         String text = String.join(
-                "\n", table.overall().markdown(), table.byClass().markdown(), utility.markdown(), utility.verdict());
+                "\n", RunReport.diceTable(scores).markdown(), utility.markdown(), utility.verdict());
         text.lines().forEach(screen::note);
     }
 

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.asyndgan.cli.report.Html;
-import org.asyndgan.cli.report.LineChart;
-import org.asyndgan.cli.report.LineChart.Curve;
+import org.asyndgan.lab.experiment.LineChart.Curve;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.knowm.xchart.Histogram;
 

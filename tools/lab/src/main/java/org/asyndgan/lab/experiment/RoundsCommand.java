@@ -140,7 +140,7 @@ public final class RoundsCommand implements Runnable {
         RunSettings run = folder.run();
         RunSettings longer = run.with(
                 "segmentation.steps", RoundSchedule.totalSteps(run, data.sites().size()));
-        List<UNetScore> scores = new ArrayList<>(SegmentationTrainer.scoresIn(trainer));
+        List<UNetScore> scores = new ArrayList<>(data.scoresIn(trainer));
         scores.add(score(TrainingSet.FEDAVG, List.of(), run, data, folder.path().resolve("baselines"), screen));
         scores.add(score(
                 TrainingSet.REAL_ALL, List.of(), longer, data, folder.path().resolve("baselines-long"), screen));

@@ -15,7 +15,6 @@ import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
-import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,7 @@ class FourProcessesIT {
     Path root;
 
     @Test
-    void trainsThroughStopsAndAnOutageThenPublishesAndScores() throws IOException {
+    void trainsThroughStopsAndAnOutageThenPublishesAndTrainsAUNet() throws IOException {
         TinyRun run = TinyRun.of(
                         root, "four", FoldMode.SYNC, STEPS, Map.of("asyndgan.link.kafka.delivery.timeout.ms", "16000"))
                 .with("segmentation.steps", 10);
@@ -56,7 +55,7 @@ class FourProcessesIT {
                     .isZero();
             assertThat(WorkerMonitor.snapshots(folder.stateOf(WorkerCommands.GENERATOR)))
                     .isNotEmpty();
-            assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
+            assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("network.safetensors"))
                     .doesNotExist();
             workers.start(WorkerCommands.GENERATOR);
             monitor.until("the generator's recovery", () -> monitor.count(WorkerCommands.GENERATOR, "replayed=") == 2);
@@ -68,7 +67,7 @@ class FourProcessesIT {
 
             monitor.untilStep(monitor.step() + 5);
             waitsDuringAnOutage(stack, workers, monitor);
-            monitor.until("score", workers::isDone);
+            monitor.until("the U-Net", workers::isDone);
 
             assertThat(TRAINERS).allMatch(role -> monitor.count(role, "Unreachable endpoint=broker") == 1);
             try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
@@ -76,9 +75,6 @@ class FourProcessesIT {
                         .extracting(RunAudit::steps, RunAudit::folds, RunAudit::lost, RunAudit::foldedTwice)
                         .containsExactly(STEPS, 2 * STEPS, 0L, 0L);
             }
-            assertThat(UNetScore.read(folder.stateOf(WorkerCommands.SEGMENTER).resolve("score.json"))
-                            .dice())
-                    .isBetween(0.0, 1.0);
             assertThat(folder.stateOf(WorkerCommands.SEGMENTER).resolve("network.safetensors"))
                     .exists();
         }

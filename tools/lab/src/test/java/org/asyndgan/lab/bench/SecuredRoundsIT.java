@@ -3,6 +3,7 @@ package org.asyndgan.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.asyndgan.cli.centre.SegmentCommand;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -25,7 +26,6 @@ import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.cli.report.TrainerReport;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.federation.Kit;
@@ -240,7 +240,7 @@ class SecuredRoundsIT extends AppenderBase<ILoggingEvent> {
         return start(
                 "segmenter",
                 Map.of(),
-                arguments -> SegmentationTrainer.run(arguments, Optional.of(TrainerReport::write)));
+                arguments -> SegmentationTrainer.run(arguments, Optional.of(SegmentCommand::writeDataset)));
     }
 
     private CompletableFuture<Integer> site(SiteId site) {

@@ -36,6 +36,6 @@ class GainTableTest {
     private static PatientScore patient(int dicePercent) {
         int wrong = 100 - dicePercent;
         var pixels = new ConfusionMatrix(dicePercent, wrong, wrong, wrong);
-        return new PatientScore(Map.of("lesion", new PatientScore.Result(pixels, 0)), 1);
+        return new PatientScore(Map.of("lesion", new PatientScore.Result(pixels)), 1);
     }
 }

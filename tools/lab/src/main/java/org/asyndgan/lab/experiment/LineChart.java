@@ -1,14 +1,12 @@
-package org.asyndgan.cli.report;
+package org.asyndgan.lab.experiment;
 
+import org.asyndgan.cli.report.Html;
 import java.awt.Color;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.knowm.xchart.VectorGraphicsEncoder;
 import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
 import org.knowm.xchart.XYChart;
@@ -18,14 +16,13 @@ import org.knowm.xchart.style.Styler.LegendPosition;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /** Renders curves as SVG with XChart. */
-public final class LineChart {
+final class LineChart {
 
     private static final int WIDTH = 560;
     private static final int HEIGHT = 300;
     private static final int LEGEND_LINE_HEIGHT = 22;
     private static final int SHORT_LEGEND_LETTERS = 50;
     private static final int MAX_MARKED_POINTS = 8;
-    private static final int MAX_SMOOTHED_POINTS = 120;
 
     private LineChart() {}
 
@@ -34,23 +31,19 @@ public final class LineChart {
      *
      * @param lines curves with distinct names
      */
-    public static String figure(String title, String xTitle, List<Curve> lines) {
+    static String figure(String title, String xTitle, List<Curve> lines) {
         List<Curve> shown = lines.stream().filter(line -> !line.x().isEmpty()).toList();
         if (shown.isEmpty()) {
             return Html.note(title + ": no data.");
         }
-        return figure(title, () -> chart(title, xTitle, shown));
-    }
-
-    /** Renders any chart as an HTML element, or only its label if Java has no fonts. */
-    static String figure(String label, Supplier<XYChart> chart) {
+        
         try {
             // The SVG contains text as outlines, which a screen reader cannot read.
-            return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(label) + "\">" + svg(chart.get())
+            return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(title) + "\">" + svg(chart(title, xTitle, shown))
                     + "</div>";
         } catch (LinkageError | InternalError | NullPointerException e) {
             return Html.note(
-                    label + ". The chart is not rendered, because Java has no fonts. Install fontconfig and any font.");
+                    title + ". The chart is not rendered, because Java has no fonts. Install fontconfig and any font.");
         }
     }
 
@@ -90,20 +83,6 @@ public final class LineChart {
      *
      * @param x one value per element of {@code y}
      */
-    public record Curve(String name, List<Double> x, List<Double> y) {
-
-        /** Downsamples to at most 120 points, each the mean of an equal part of the curve. */
-        public Curve smoothed() {
-            return new Curve(name, means(x), means(y));
-        }
-
-        private static List<Double> means(List<Double> values) {
-            long size = values.size();
-            long points = Math.min(MAX_SMOOTHED_POINTS, size);
-            return LongStream.range(0, points)
-                    .mapToObj(i -> values.subList((int) (size * i / points), (int) (size * (i + 1) / points)))
-                    .map(share -> share.stream().collect(Collectors.averagingDouble(value -> value)))
-                    .toList();
-        }
+    record Curve(String name, List<Double> x, List<Double> y) {
     }
 }
