@@ -113,8 +113,8 @@ pretend() {
     -L"$native" -ltorch_cpu -lc10
   LD_LIBRARY_PATH=$native python3 -c 'import ctypes; assert ctypes.CDLL("libtorch_cuda.so").rejectsMixedDevices()'
   # The images are larger than the drafts, so that the refiner enlarges them.
-  export TRAINING='--image-size 72 --steps 16 --draft-unchecked --draft-site-steps 4 --generator-width 8
-    --discriminator-width 8 --generator-samples 16 --segmentation-steps 6 --segmentation-width 4'
+  export TRAINING='--image-size 72 --steps 16 --draft-unchecked --draft-site-steps 4
+    --generator-samples 16 --segmentation-steps 6'
   DEVICE=cuda BUDGET=3600 SETTING=DEFAULT JMH='-f 0 -wi 0 -i 1' "$folder/run.sh" check
 }
 

@@ -108,7 +108,7 @@ final class Authority {
         try (PEMParser certificates = parser(certificate);
                 PEMParser keys = parser(key)) {
             Object parsedCertificate = certificates.readObject();
-            Object parsedKey = firstKey(keys);
+            Object parsedKey = keys.readObject();
             if (!(parsedCertificate instanceof X509CertificateHolder holder)) {
                 throw invalid(certificate, "does not contain a certificate", null);
             }
@@ -138,15 +138,6 @@ final class Authority {
         }
     }
 
-    /** Reads the first key, skipping the EC parameters that OpenSSL writes before it. */
-    private static Object firstKey(PEMParser keys) throws IOException {
-        Object entry = keys.readObject();
-        while (entry != null && !(entry instanceof PrivateKeyInfo) && !(entry instanceof PEMKeyPair)) {
-            entry = keys.readObject();
-        }
-        return entry;
-    }
-
     private static boolean matches(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         byte[] text = certificate.getEncoded();
         Signature signing = Signature.getInstance(algorithm(key));
@@ -170,7 +161,7 @@ final class Authority {
         return new CodedException(
                 ErrorCode.AUTHORITY_INVALID,
                 "The CA file " + file + " " + why
-                        + ". Pass the CA's certificate and key as PEM files with --ca and --ca-key.",
+                        + ". Restore the folder authority from a backup.",
                 cause);
     }
 
@@ -182,7 +173,7 @@ final class Authority {
             throw new CodedException(
                     ErrorCode.AUTHORITY_INVALID,
                     "The CA is valid from " + start + " to " + end + ", which does not cover the next "
-                            + validity.toDays() + " days. Lower --valid-days, or start a new folder with another CA.");
+                            + validity.toDays() + " days. Lower --valid-days, or start a new folder.");
         }
     }
 

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,20 +82,6 @@ public final class Federation {
     /** Returns the addresses of the folder's federation, or empty if it has none. */
     public static Optional<FederationAddresses> addressesIn(Path folder) {
         return FederationFile.in(folder).map(FederationFile::addresses);
-    }
-
-    /**
-     * Imports a CA from PEM files into a folder that does not have one yet.
-     *
-     * @throws CodedException ADG-662 if they cannot issue certificates of this validity
-     */
-    public static void adoptAuthority(Path folder, Path certificate, Path key, Duration validity) {
-        Authority given = Authority.read(certificate, key);
-        given.requireValidFor(validity, Instant.now());
-        require(
-                Arrays.equals(Authority.in(folder, () -> given).certificatePem(), given.certificatePem()),
-                "The folder " + folder
-                        + " already has a different CA. Omit --ca, or choose another folder with --out.");
     }
 
     /** Returns the names of the sites that are not revoked, sorted. */

@@ -58,8 +58,8 @@ class AsyndganTest {
 
     @Test
     void helpAllHasTheOtherOptionsButNotThoseOfOtherRoles() {
-        assertThat(output("train", "--help")).contains("--preset").doesNotContain("--generator-width");
-        assertThat(output("train", "--help-all")).contains("--preset", "--generator-width");
+        assertThat(output("train", "--help")).contains("--preset").doesNotContain("--generator-samples");
+        assertThat(output("train", "--help-all")).contains("--preset", "--generator-samples");
         assertThat(output("site", "--help-all"))
                 .contains("--withhold-slice-order")
                 .doesNotContain("--segmentation-steps");

@@ -132,7 +132,7 @@ class LocalRunIT {
     void exportsTheAverageWithTheSitesCodes() throws IOException {
         Path file = folder.resolve("average.safetensors");
 
-        TinyTraining.succeed("export", "--average", "--state=" + first.stateOf("generator"), "--out=" + file);
+        TinyTraining.succeed("export",  "--state=" + first.stateOf("generator"), "--out=" + file);
 
         assertThat(NetworkFile.read(file).metadata()).containsKeys("site-code.mercy", "site-code.north");
     }

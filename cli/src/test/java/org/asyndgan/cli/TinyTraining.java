@@ -28,7 +28,8 @@ public record TinyTraining(Path folder) {
                 run.write(site, index);
             }
         }
-        Files.writeString(folder.resolve("small-draft.json"), "{\"draft\": {\"size\": 16}}");
+        Files.writeString(folder.resolve("small.json"), "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
++ " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
         return run;
     }
 
@@ -62,14 +63,10 @@ public record TinyTraining(Path folder) {
             "--runs=" + runs(),
             "--image-size=" + SIDE,
             "--steps=10",
-            "--batch-size=2",
-            "--run-file=" + folder.resolve("small-draft.json"),
+            "--run-file=" + folder.resolve("small.json"),
             "--draft-unchecked",
             "--draft-site-steps=3",
-            "--generator-width=4",
-            "--discriminator-width=4",
-            "--segmentation-steps=5",
-            "--segmentation-width=4"
+            "--segmentation-steps=5"
         };
         succeed(Stream.concat(Stream.of(arguments), Stream.of(more)).toArray(String[]::new));
     }

@@ -218,44 +218,26 @@ class FederationTest {
     }
 
     @Test
-    void adoptsAnAuthorityAsOpenSslWritesItButNoKeyOfAnother() throws IOException {
+    void refusesTheKeyOfAnotherAuthority() {
         List.of("ours", "other")
                 .forEach(name -> Authority.in(folder.resolve(name), () -> Authority.create(name, Instant.now())));
         Path certificate = folder.resolve("ours/authority/certificate.pem");
-        Path key = folder.resolve("ours/authority/key.pem");
-        Files.writeString(
-                key,
-                "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
-                        + Files.readString(key));
-
-        Federation.adoptAuthority(folder, certificate, key, Duration.ofDays(1));
-
-        assertThat(folder.resolve("authority/certificate.pem")).hasSameBinaryContentAs(certificate);
-        assertThatThrownBy(() -> Federation.adoptAuthority(
-                        folder, certificate, folder.resolve("other/authority/key.pem"), Duration.ofDays(1)))
-                .hasMessageContainingAll("does not match", "(ADG-662)");
-        assertThatThrownBy(
-                        () -> Federation.adoptAuthority(folder.resolve("other"), certificate, key, Duration.ofDays(1)))
-                .hasMessageContainingAll("--ca", "ADG-664");
+        
+assertThatThrownBy(() -> Authority.read(certificate, folder.resolve("other/authority/key.pem"))).hasMessageContainingAll("does not match", "(ADG-662)");
     }
 
     @Test
-    void refusesAnAuthorityThatCannotSignOrExpiresTooSoonBeforeWritingAnything() throws Exception {
+    void refusesAnAuthorityThatCannotSignOrExpiresTooSoon() throws Exception {
         KeyStore server = Kit.read(make(MERCY).kit("broker")).store(Kit.IDENTITY);
         char[] password = Kit.read(folder.resolve("broker")).keyPassword().toCharArray();
         Path certificate = pem("CERTIFICATE", server.getCertificate("key").getEncoded());
         Path key = pem("PRIVATE KEY", server.getKey("key", password).getEncoded());
         Path fresh = folder.resolve("fresh");
 
-        assertThatThrownBy(() -> Federation.adoptAuthority(fresh, certificate, key, Duration.ofDays(1)))
+        assertThatThrownBy(() -> Authority.read(certificate, key))
                 .hasMessageContainingAll("CA:TRUE", "ADG-662");
-        assertThatThrownBy(() -> Federation.adoptAuthority(
-                        fresh,
-                        folder.resolve("authority/certificate.pem"),
-                        folder.resolve("authority/key.pem"),
-                        Duration.ofDays(3651)))
+        assertThatThrownBy(() -> new Federation(fresh, ADDRESSES, List.of(MERCY), Duration.ofDays(3651)))
                 .hasMessageContainingAll("--valid-days", "ADG-662");
-        assertThat(fresh).doesNotExist();
     }
 
     private Path pem(String kind, byte[] content) throws IOException {

@@ -26,7 +26,6 @@ import org.asyndgan.unet.ModelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code asyndgan export}: exports a worker's trained weights for use in PyTorch. */
@@ -34,7 +33,8 @@ import picocli.CommandLine.Spec;
         name = "export",
         description = {
             "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors.",
-            "It uses PyTorch's layouts, and for the paper's networks the names of the reference implementation."
+            "A generator's weights are the moving average that generates the data set.",
+"It uses PyTorch's layouts, and for the paper's networks the names of the reference implementation."
         },
         footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
 public final class ExportCommand implements Runnable {
@@ -52,12 +52,6 @@ public final class ExportCommand implements Runnable {
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to write.")
     private Path out;
 
-    @Option(
-            names = "--average",
-            description =
-                    "Exports the moving average of a generator's weights, which generates the synthetic data set.")
-    private boolean average;
-
     @Option(names = "--overwrite", description = "Replaces an existing file.")
     private boolean overwrite;
 
@@ -71,7 +65,6 @@ public final class ExportCommand implements Runnable {
         Path uNet = state.resolve(ModelFiles.NETWORK);
         try {
             if (Files.exists(uNet)) {
-                requireNoAverage("segmentation trainer");
                 NetworkFile network = read(uNet);
                 network.writeTo(out);
                 spec.commandLine().getOut().println("Wrote " + ModelFiles.describe(network) + " to " + out + ".");
@@ -103,15 +96,6 @@ public final class ExportCommand implements Runnable {
         }
     }
 
-    private void requireNoAverage(String role) {
-        if (average) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--average requires a generator, but " + state + " is the state folder of a " + role
-                            + ", which has no averaged weights. Remove the option.");
-        }
-    }
-
     private SnapshotFile latestSnapshot() {
         return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
                 .filter(file -> !file.identity().role().equals(SegmentationTrainer.NAME))
@@ -128,7 +112,7 @@ public final class ExportCommand implements Runnable {
         // The generator's input includes the code of the site whose images it imitates.
         SiteCode codes = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
         snapshot.sites().forEach(site -> metadata.put("site-code." + site.slug(), Arrays.toString(codes.of(site))));
-        try (CaseRenderer networks = snapshot.open(average)) {
+        try (CaseRenderer networks = snapshot.open()) {
             networks.weights(metadata).writeTo(out);
             report("generator", snapshot.step(), networks.network());
             if (networks.draft().isPresent()) {
@@ -142,7 +126,6 @@ public final class ExportCommand implements Runnable {
     }
 
     private void exportDiscriminator(SnapshotFile file) throws IOException {
-        requireNoAverage("site");
         RunSettings run = file.identity().run();
         Snapshot<SiteState> snapshot = file.read(SiteState.class);
         long step = snapshot.state().discriminator().steps();

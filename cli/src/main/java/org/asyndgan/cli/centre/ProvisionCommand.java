@@ -62,12 +62,6 @@ public final class ProvisionCommand implements Runnable {
     @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Extra broker or proxy host names.")
     private List<String> hosts;
 
-    @Option(names = "--ca", paramLabel = "FILE", description = "Certificate of your own CA (PEM).")
-    private Path certificate;
-
-    @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key of that CA (PEM, unencrypted).")
-    private Path key;
-
     @Option(names = "--valid-days", paramLabel = "N", description = "Certificate validity in days (${DEFAULT-VALUE}).")
     private int validDays = 825;
 
@@ -90,9 +84,6 @@ public final class ProvisionCommand implements Runnable {
         requireConsistentOptions(existing.isEmpty());
         FederationAddresses addresses = addresses(existing);
         List<SiteId> named = sites.stream().map(SiteId::new).toList();
-        if (certificate != null) {
-            Federation.adoptAuthority(out, certificate, key, Duration.ofDays(validDays));
-        }
         Federation federation = new Federation(out, addresses, named, Duration.ofDays(validDays));
         Optional.ofNullable(addSite).map(SiteId::new).ifPresent(federation::add);
         Optional.ofNullable(revoke).map(SiteId::new).ifPresent(federation::revoke);
@@ -147,7 +138,6 @@ public final class ProvisionCommand implements Runnable {
                 !renew || (sites.isEmpty() && addSite == null && revoke == null),
                 "--renew does not contact the brokers; add or revoke sites in a separate call.");
         require(revoke == null || !offline, "--revoke needs the brokers; omit --offline.");
-        require((certificate == null) == (key == null), "--ca and --ca-key must be used together.");
         require(validDays > 0, "--valid-days must be at least 1.");
     }
 

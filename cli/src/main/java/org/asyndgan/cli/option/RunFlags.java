@@ -48,7 +48,8 @@ public final class RunFlags {
 
     /** Settings that are computed or rarely changed, and have no flag in any command. */
     static final List<String> ONLY_IN_RUN_FILE = List.of(
-            "learningRate",
+            "batchSize",
+"learningRate",
             "loss",
             "weighting",
             "image.patch",
@@ -63,17 +64,21 @@ public final class RunFlags {
             "image.views",
             "draft.size",
             "draft.pretrained",
-            "generator.blocks",
+            "generator.width",
+"generator.siteCode",
+"generator.blocks",
             "generator.dropout",
             "generator.kind",
             "generator.seesMask",
             "generator.averaging",
             "discriminator.kind",
-            "discriminator.layers",
+            "discriminator.width",
+"discriminator.layers",
             "discriminator.learningRate",
             "discriminator.augmented",
             "discriminator.totalWeight",
-            "segmentation.depth",
+            "segmentation.width",
+"segmentation.depth",
             "segmentation.learningRate",
             "segmentation.augmentation");
 

@@ -93,22 +93,6 @@ class ExportCommandTest {
         assertThat(output.toString()).contains("damaged", "ADG-626");
     }
 
-    @Test
-    void refusesToExportAMissingMovingAverage() throws IOException {
-        String out = folder.resolve("x").toString();
-        saveSite();
-
-        assertThat(export("--state", folder.toString(), "--out", out, "--average"))
-                .isEqualTo(2);
-        assertThat(output.toString()).contains("--average", folder + " is the state folder of a site");
-
-        Files.writeString(folder.resolve("network.safetensors"), "trained");
-        assertThat(export("--state", folder.toString(), "--out", out, "--average"))
-                .isEqualTo(2);
-        assertThat(output.toString()).contains(folder + " is the state folder of a segmentation trainer, which");
-        assertThat(Files.exists(folder.resolve("x"))).isFalse();
-    }
-
     private Path saveUNet() throws IOException {
         Path file = folder.resolve("network.safetensors");
         new NetworkFile(Map.of("head.bias", FloatTensor.zeros(2)), Map.of()).writeTo(file);

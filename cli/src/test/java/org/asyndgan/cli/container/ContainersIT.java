@@ -62,11 +62,8 @@ class ContainersIT {
                         "--sites=a",
                         "--steps=12",
                         "--segmentation-rounds=0",
-                        "--batch-size=2",
                         "--image-size=16",
                         "--draft-unchecked",
-                        "--generator-width=4",
-                        "--discriminator-width=4",
                         "--generator-samples=4");
                 GenericContainer<?> site =
                         worker("site", "--name=a", "--data=/data", "--approval=DANGEROUSLY_UNCHECKED")) {

@@ -44,8 +44,7 @@ class GuidesIT {
     private static final Path IMAGES = Images.ROOT.resolve("samples/nuclei/fluorescence-b");
     private static final String SMALL_RUN =
             "--steps 12 --mode sync --image-size 32 --draft-unchecked --draft-site-steps 3"
-                    + " --generator-width 4 --discriminator-width 4 --generator-samples 20 --segmentation-steps 2"
-                    + " --segmentation-width 4";
+                    + " --generator-samples 20 --segmentation-steps 2";
 
     /** The servers do not run long enough to gain from the optimising compiler. */
     private static final String QUICK_START =

@@ -35,13 +35,13 @@ class RunFlagsTest {
 
     @Test
     void flagsWinOverTheFileWhichWinsOverThePreset(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("run.json"), "{\"steps\": 7, \"generator\": {\"siteCode\": 1}}");
+        Path file = Files.writeString(folder.resolve("run.json"), "{\"steps\": 7, \"generator\": {\"samples\": 1}}");
 
         RunSettings run = settings(parse(
-                "--generator-site-code=2", "--generator-real-masks", "--run-file=" + file, "--preset=paper-nuclei"));
+                "--generator-samples=2", "--generator-real-masks", "--run-file=" + file, "--preset=paper-nuclei"));
 
         assertThat(run.values())
-                .containsEntry("generator.siteCode", 2)
+                .containsEntry("generator.samples", 2)
                 .containsEntry("generator.realMasks", true)
                 .containsEntry("steps", 7L)
                 .containsEntry("batchSize", 2);

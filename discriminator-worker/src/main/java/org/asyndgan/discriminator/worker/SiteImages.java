@@ -164,12 +164,12 @@ record SiteImages(
             throw new CodedException(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
                     "The site lacks the channels " + dataset.missingChannels() + ", so nothing would train them in its"
-                            + " own style. Use a run with --generator-site-code 0, in which all sites share one style.");
+                            + " own style. Use a run with generator.siteCode 0, in which all sites share one style.");
         }
         if (dataset.patientsWithAllClasses() == 0 && run.generator().siteCode() > 0) {
             throw new CodedException(
                     ErrorCode.STYLE_WITHOUT_CHANNEL,
-                    "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with --generator-site-code 0.");
+                    "The site leaves classes unlabelled, so nothing would train them in its own style. Use a run that was planned from the sites' profiles, or one with generator.siteCode 0.");
         }
     }
 

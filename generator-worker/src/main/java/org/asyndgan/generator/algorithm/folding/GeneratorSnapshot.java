@@ -52,17 +52,15 @@ public final class GeneratorSnapshot {
     }
 
     /**
-     * Creates the networks. The caller closes the result.
+     * Creates the networks, with the moving averages of their weights. The caller closes the result.
      *
-     * @param isAveraged whether the adversarially trained network gets the moving average of its weights, as the draft
-     *     network always does
      * @throws org.asyndgan.base.CodedException ADG-303 if the refiner is farther from its drafts than a finished one may be
      */
-    public CaseRenderer open(boolean isAveraged) {
+    public CaseRenderer open() {
         float distance = snapshot.tensor(AdversarialTraining.DISTANCE)[0];
         AdversarialTraining.requireNearDrafts(step(), distance, AdversarialTraining.MAX_FINAL_DISTANCE);
         CaseRenderer renderer = CaseRenderer.open(run);
-        renderer.network().parameters().assign(snapshot.tensor(isAveraged ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
+        renderer.network().parameters().assign(snapshot.tensor(Snapshot.AVERAGE));
         if (snapshot.state().draftOrNull() != null) {
             renderer.draft().orElseThrow().parameters().assign(DraftTraining.averagedWeightsIn(snapshot));
         }

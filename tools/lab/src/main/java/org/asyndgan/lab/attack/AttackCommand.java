@@ -150,7 +150,7 @@ public final class AttackCommand implements Runnable {
                 .orElseThrow(() -> new CodedException(
                         ErrorCode.NOTHING_TO_EXPORT,
                         "Site " + images.site() + " never joined the run, so there is nothing to attack."));
-        try (CaseRenderer generator = ofGenerator.open(/* isAveraged= */ true);
+        try (CaseRenderer generator = ofGenerator.open();
                 Network discriminator = run.discriminatorNetwork().open(0)) {
             discriminator
                     .parameters()

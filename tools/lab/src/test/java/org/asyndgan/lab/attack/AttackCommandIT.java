@@ -97,7 +97,8 @@ class AttackCommandIT {
     }
 
     private void train() throws IOException {
-        Path runFile = Files.writeString(folder.resolve("small-draft.json"), "{\"draft\": {\"size\": 16}}");
+        Path runFile = Files.writeString(folder.resolve("small.json"), "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
++ " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
         execute(
                 Asyndgan.commandLine(),
                 0,
@@ -109,14 +110,10 @@ class AttackCommandIT {
                 "--image-size=" + SIDE,
                 "--mode=sync",
                 "--steps=10",
-                "--batch-size=2",
                 "--draft-steps=3",
                 "--draft-unchecked",
                 "--draft-site-steps=3",
-                "--generator-width=4",
-                "--discriminator-width=4",
                 "--segmentation-steps=5",
-                "--segmentation-width=4",
                 "--no-baselines",
                 "--no-live",
                 "--accept=all");

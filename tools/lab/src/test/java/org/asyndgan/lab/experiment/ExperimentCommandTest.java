@@ -197,13 +197,11 @@ class ExperimentCommandTest {
                 "--train-on=" + sets,
                 "--accept=all",
                 "--image-size=16",
-                runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2}}"),
+                runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2},"
++ " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}"),
                 "--image-symmetry=dihedral",
                 "--draft-site-steps=1",
-                "--draft-unchecked",
-                "--generator-width=4",
-                "--discriminator-width=4",
-                "--segmentation-width=4");
+                "--draft-unchecked");
         return Stream.concat(always, Stream.of(more)).toArray(String[]::new);
     }
 }
