@@ -14,7 +14,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "No step can be taken: too many sites have declined, paused, left or failed."
-          action: "docs/troubleshooting.md, ADG-438 and ADG-309"
+          action: "docs/troubleshooting.md, ADG-438"
       - alert: RunNotBegun
         expr: asyndgan_generator_step == 0 unless on() asyndgan_generator_site_training == 1
         for: 10m
@@ -44,7 +44,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A loss of {{ $labels.worker }} is NaN."
-          action: "docs/troubleshooting.md, ADG-303 and ADG-401"
+          action: "docs/troubleshooting.md, ADG-303"
       - alert: WorkerGone
         expr: up{job="asyndgan"} == 0 and on(instance) max_over_time(up{job="asyndgan"}[10m]) == 1
         for: 1m

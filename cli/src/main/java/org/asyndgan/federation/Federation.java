@@ -33,7 +33,7 @@ import org.asyndgan.protocol.SiteId;
  * kits/generator  kits/segmenter  kits/live  kits/SITE
  * </pre>
  *
- * <p>Methods throw ADG-661 if the folder cannot be written, and ADG-664 if it conflicts with the request.
+ * <p>Methods throw ADG-112 if the folder cannot be written, and ADG-664 if it conflicts with the request.
  */
 public final class Federation {
 

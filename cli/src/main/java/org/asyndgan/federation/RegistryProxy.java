@@ -46,7 +46,7 @@ public final class RegistryProxy implements AutoCloseable {
         } catch (ServerStartupException e) {
             context.close();
             throw new CodedException(
-                    ErrorCode.PROXY_NOT_STARTED,
+                    ErrorCode.PORT_TAKEN,
                     "The registry proxy cannot listen on " + address + ": " + e.getCause()
                             + ". Choose a free address with --listen.",
                     e);

@@ -69,7 +69,7 @@ final class Secrets {
 
     private static CodedException notWritten(Path file, IOException cause) {
         return new CodedException(
-                ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
+                ErrorCode.FOLDER_NOT_WRITABLE,
                 "The file " + file + " cannot be written: " + FileErrors.reason(cause)
                         + ". Choose a writable folder with --out.",
                 cause);

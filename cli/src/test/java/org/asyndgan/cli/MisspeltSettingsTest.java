@@ -64,7 +64,7 @@ class MisspeltSettingsTest {
         "asyndgan.site.withholdBody=true, ADG-504, asyndgan.site.withhold-body",
         "site.copy-check=off, ADG-504, asyndgan.site.copy-check",
         "asyndgan.site.copy-check.x=off, ADG-504, asyndgan.site.copy-check",
-        "asyndgan.site.withhold-body=, ADG-461, asyndgan.site.withhold-body"
+        "asyndgan.site.withhold-body=, ADG-503, asyndgan.site.withhold-body"
     })
     void inAFlag(String setting, String code, String named) {
         String set = "--set=" + setting;
@@ -84,12 +84,12 @@ class MisspeltSettingsTest {
             a.yml        | asyndgan:;  withhold:;    body: true                    | ADG-504 | asyndgan.site.withhold-body
             a.yml        | asyndgan:;  threads: 1;site:;  copy-check: pause      | ADG-504 | asyndgan.site.copy-check
             a.yml        | asyngan:;  site:;    copy-check: pause                | ADG-504 | asyndgan.site.copy-check
-            a.yml        | asyndgan:;  site:;    withhold-body:                  | ADG-461 | asyndgan.site.withhold-body
-            a.yml        | asyndgan.site.withhold-body: ~                        | ADG-461 | asyndgan.site.withhold-body
-            a.yml        | asyndgan.site.withhold-body: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.withhold-body
-            a.yml        | asyndgan.site.copy-check: [pause, report]               | ADG-502 | asyndgan.site.copy-check
-            a.yml        | asyndgan.site.copy-check: reprot                       | ADG-502 | asyndgan.site.copy-check
-            a.yml        | asyndgan.site.withhold-body: ture                       | ADG-502 | asyndgan.site.withhold-body
+            a.yml        | asyndgan:;  site:;    withhold-body:                  | ADG-503 | asyndgan.site.withhold-body
+            a.yml        | asyndgan.site.withhold-body: ~                        | ADG-503 | asyndgan.site.withhold-body
+            a.yml        | asyndgan.site.withhold-body: ${NO_SUCH_VARIABLE:}     | ADG-503 | asyndgan.site.withhold-body
+            a.yml        | asyndgan.site.copy-check: [pause, report]               | ADG-503 | asyndgan.site.copy-check
+            a.yml        | asyndgan.site.copy-check: reprot                       | ADG-503 | asyndgan.site.copy-check
+            a.yml        | asyndgan.site.withhold-body: ture                       | ADG-503 | asyndgan.site.withhold-body
             a.yml        | asyndgan.site:;  copy-check: pause;  copy-check: pause  | ADG-462 | asyndgan.site.copy-check twice
             a.yml        | asyndgan.site.copy-check=off                          | ADG-462 | line 1
             a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4

@@ -42,7 +42,7 @@ class WrongInputTest {
         assertThat(result)
                 .isEqualTo(failure("There is no folder " + folder.resolve("nowhere")
                         + ". Specify a folder with the subfolders images and labels, or a parent folder with one such folder per site."
-                        + " (ADG-201)"));
+                        + " (ADG-203)"));
     }
 
     @Test

@@ -185,7 +185,7 @@ class RegistryProxyTest {
         InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
 
         assertThatThrownBy(() -> new RegistryProxy(federation.kit("registry-proxy"), taken, "http://127.0.0.1:1"))
-                .hasMessageContainingAll("ADG-666", "--listen");
+                .hasMessageContainingAll("ADG-111", "--listen");
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class ExportCommand implements Runnable {
     public void run() {
         if (Files.exists(out) && !overwrite) {
             throw new CodedException(
-                    ErrorCode.EXPORT_NOT_WRITTEN,
+                    ErrorCode.RESULT_UNUSABLE,
                     out + " already exists. Choose another file with --out, or add --overwrite to replace it.");
         }
         Path uNet = state.resolve(ModelFiles.NETWORK);
@@ -78,7 +78,7 @@ public final class ExportCommand implements Runnable {
             }
         } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.EXPORT_NOT_WRITTEN,
+                    ErrorCode.RESULT_UNUSABLE,
                     out + " could not be written (" + FileErrors.reason(e) + "). Choose another --out.",
                     e);
         }

@@ -179,7 +179,7 @@ public final class RunsCommand implements Runnable {
         String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
         if (answer == null || !answer.strip().equalsIgnoreCase(code)) {
             throw new CodedException(
-                    ErrorCode.RUN_NOT_SEEN,
+                    ErrorCode.RUN_NOT_APPROVABLE,
                     "Run " + run + " was not approved, because the answer was not " + code
                             + ". Repeat the command, or pass --sha256 in a script.");
         }

@@ -64,7 +64,7 @@ public final class LocalData {
      *
      * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
-     * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 if there are no
+     * @throws CodedException ADG-624 if it cannot be saved, ADG-711 if a file has changed, ADG-208 if there are no
      *     training or test images
      */
     public static LocalData of(LocalSettings local, RunFolder run, Plane plane) {
@@ -89,7 +89,7 @@ public final class LocalData {
         DatasetSummary summary = DatasetSummary.of(folder, plane);
         if (summary.cases(Split.TRAIN) == 0 || summary.cases(Split.TEST) == 0) {
             throw new CodedException(
-                    ErrorCode.EMPTY_SPLIT,
+                    ErrorCode.TOO_FEW_CASES,
                     "None of the images under " + local.data() + " is a "
                             + (summary.cases(Split.TRAIN) == 0 ? "train" : "test")
                             + " image. Without a manifest a fifth of a site's patients is held out for testing,"

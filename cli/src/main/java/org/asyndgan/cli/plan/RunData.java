@@ -43,7 +43,7 @@ final class RunData {
     /**
      * Writes the folder atomically.
      *
-     * @throws CodedException ADG-703 if it cannot be written
+     * @throws CodedException ADG-624 if it cannot be written
      */
     static void keep(DatasetFolder data, RunFolder run) {
         try {

@@ -24,7 +24,7 @@ import org.asyndgan.unet.ModelFiles;
 
 /**
  * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
- * Methods that write throw {@link CodedException} ADG-703 on failure.
+ * Methods that write throw {@link CodedException} ADG-624 on failure.
  *
  * @param path an absolute path
  */
@@ -55,7 +55,7 @@ public record RunFolder(Path path) {
     /**
      * Takes the exclusive right to create, replace or resume a run's folder.
      *
-     * @throws CodedException ADG-702 if another command holds it, ADG-703 if the folder is unusable
+     * @throws CodedException ADG-702 if another command holds it, ADG-624 if the folder is unusable
      */
     public static LockFile lock(Path runs, String name) {
         RunFolder folder = at(runs, name);
@@ -99,29 +99,29 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** Returns the folder for a name without creating it, or fails with ADG-703 if no run can be kept there. */
+    /** Returns the folder for a name without creating it, or fails with ADG-624 if no run can be kept there. */
     static RunFolder at(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (Files.exists(runs) && !Files.isDirectory(runs)) {
             throw new CodedException(
-                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    ErrorCode.RESULT_UNUSABLE,
                     "The runs folder " + runs + " is a file. Pass a folder to --runs.");
         }
         if (folder.path.toString().contains(",")) {
             throw new CodedException(
-                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    ErrorCode.RESULT_UNUSABLE,
                     "Kafka cannot keep its log in " + folder.path
                             + " because the path contains a comma. Choose another with --runs.");
         }
         return folder;
     }
 
-    /** Opens the folder of an existing run, or fails with ADG-322. */
+    /** Opens the folder of an existing run, or fails with ADG-130. */
     public static RunFolder existing(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (!Files.isRegularFile(folder.settings())) {
             throw new CodedException(
-                    ErrorCode.RUN_FOLDER_MISSING,
+                    ErrorCode.NO_SUCH_RUN,
                     "There is no run " + name + " in " + runs + ": no file " + folder.settings()
                             + ". Specify a run created by demo or train, or set its parent folder with --runs.");
         }
@@ -158,7 +158,7 @@ public record RunFolder(Path path) {
         write("run.json", run.toJson());
     }
 
-    /** Reads {@code run.json}, or fails with ADG-322. */
+    /** Reads {@code run.json}, or fails with ADG-130. */
     public RunSettings run() {
         try {
             return RunSettings.fromJson(Files.readString(settings()));
@@ -167,7 +167,7 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** Reads {@code local.json}, or fails with ADG-322. */
+    /** Reads {@code local.json}, or fails with ADG-130. */
     public LocalSettings local() {
         try {
             return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
@@ -180,7 +180,7 @@ public record RunFolder(Path path) {
         write(THREADS, threads + "\n");
     }
 
-    /** Reads the run's latest {@link ComputeThreads}, if it has chosen any, or fails with ADG-322. */
+    /** Reads the run's latest {@link ComputeThreads}, if it has chosen any, or fails with ADG-130. */
     public Optional<Integer> threads() {
         Path file = path.resolve(THREADS);
         try {
@@ -192,7 +192,7 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** Fails with ADG-709, naming the first setting that differs from the saved settings. */
+    /** Fails with ADG-702, naming the first setting that differs from the saved settings. */
     public void requireUnchanged(RunSettings run, LocalSettings local) {
         requireEqual(run().values(), run.values());
         requireEqual(local().values(), local.values());
@@ -204,7 +204,7 @@ public record RunFolder(Path path) {
             if (!Objects.equals(saved.get(setting), requested.get(setting))) {
                 String name = run().name();
                 throw new CodedException(
-                        ErrorCode.RUN_SETTINGS_CHANGED,
+                        ErrorCode.RUN_EXISTS,
                         "Run " + name + " was started with " + setting + " " + saved.getOrDefault(setting, "unset")
                                 + ", not " + requested.getOrDefault(setting, "unset") + ", and its settings are fixed."
                                 + " Start a new one with --run " + freeName(path.getParent(), name) + " and without"
@@ -306,7 +306,7 @@ public record RunFolder(Path path) {
 
     CodedException notWritable(IOException cause) {
         return new CodedException(
-                ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                ErrorCode.RESULT_UNUSABLE,
                 "The folder " + path + " cannot be written: " + FileErrors.reason(cause)
                         + ". Free space or fix its permissions, then start again.",
                 cause);
@@ -314,7 +314,7 @@ public record RunFolder(Path path) {
 
     private static CodedException unreadable(Path file, Exception cause) {
         return new CodedException(
-                ErrorCode.RUN_FOLDER_MISSING,
+                ErrorCode.NO_SUCH_RUN,
                 file + " cannot be read: " + cause.getMessage() + ". Restore it, or start a new run.",
                 cause);
     }

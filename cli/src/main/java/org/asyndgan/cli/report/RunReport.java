@@ -112,7 +112,7 @@ public record RunReport(
      *
      * @param predictions examples of the model's masks, as HTML
      * @param pictures real beside synthetic images, as HTML
-     * @throws CodedException ADG-703 if a file cannot be written
+     * @throws CodedException ADG-624 if a file cannot be written
      */
     public void writeTo(RunFolder folder, String predictions, String pictures) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());

@@ -51,7 +51,7 @@ public final class Launcher {
      *
      * @param name the name of its log file
      * @param arguments the subcommand and its flags
-     * @throws CodedException ADG-705 if the process cannot be started
+     * @throws CodedException ADG-704 if the process cannot be started
      */
     public WorkerProcess start(String name, List<String> arguments) {
         Path log = folder.log(name);
@@ -79,7 +79,7 @@ public final class Launcher {
             return new WorkerProcess(name, builder.start(), log, before);
         } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.PROCESS_NOT_STARTED,
+                    ErrorCode.WORKER_FAILED,
                     "The " + name + " cannot be started: " + e
                             + ". The operating system may be out of memory or processes.",
                     e);

@@ -75,7 +75,7 @@ class DeadLettersCommandIT {
     void reportsAnUnknownRun() {
         assertThat(result("dead-letters", "other", "--runs=" + runs).error())
                 .startsWith("There is no run other in " + runs + ": no file ")
-                .endsWith("(ADG-322)");
+                .endsWith("(ADG-130)");
     }
 
     private static Outcome result(String... arguments) {

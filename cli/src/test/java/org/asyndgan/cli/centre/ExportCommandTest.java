@@ -69,7 +69,7 @@ class ExportCommandTest {
 
         assertThat(export("--state", folder.toString(), "--out", there.toString()))
                 .isEqualTo(1);
-        assertThat(output.toString()).contains(there.toString(), "--overwrite", "ADG-614");
+        assertThat(output.toString()).contains(there.toString(), "--overwrite", "ADG-624");
         assertThat(there).hasContent("years of work");
 
         assertThat(export("--state", folder.toString(), "--out", there.toString(), "--overwrite"))

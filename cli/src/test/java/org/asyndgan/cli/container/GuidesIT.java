@@ -165,7 +165,7 @@ class GuidesIT {
         Command blind = atHospital(line);
         blind.answer("yes");
         assertThat(blind.succeeds()).isFalse();
-        assertThat(blind.log()).contains("site mercy would publish", "ADG-436");
+        assertThat(blind.log()).contains("site mercy would publish", "ADG-437");
 
         Matcher code = Pattern.compile("type (\\w+) and press Enter").matcher(blind.log());
         assertThat(code.find()).isTrue();

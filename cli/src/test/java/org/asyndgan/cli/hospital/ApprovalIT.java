@@ -105,7 +105,7 @@ class ApprovalIT {
         Matcher sha256 = Pattern.compile("--sha256 (\\p{XDigit}{64})").matcher(review);
         assertThat(sha256.find()).isTrue();
         assertThat(runs(1, APPROVES, "approve", "pilot", "--sha256=" + "0".repeat(64)))
-                .contains("ADG-436");
+                .contains("ADG-437");
         runs(0, APPROVES, "pause");
         runs(0, APPROVES, "approve", "pilot", "--sha256=" + sha256.group(1), "--by=Ada");
         until(() -> centreKnows("mercy paused"));

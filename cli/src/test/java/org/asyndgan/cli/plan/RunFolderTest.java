@@ -40,9 +40,9 @@ class RunFolderTest {
                         folder.requireUnchanged(run, new LocalSettings("data", List.of(), Scoring.ALL_REAL, Map.of())))
                 .hasMessageContaining("labelMap [255=1], not []");
         assertThatThrownBy(() -> folder.requireUnchanged(run.with("learningRate", 0.002), local))
-                .hasMessageContainingAll("learningRate 5.0E-4, not 0.002", "--run first-2", "ADG-709");
+                .hasMessageContainingAll("learningRate 5.0E-4, not 0.002", "--run first-2", "ADG-702");
         assertThat(RunFolder.create(runs, "first-2").path()).isDirectory();
-        assertThatThrownBy(() -> RunFolder.existing(runs, "third")).hasMessageEndingWith("(ADG-322)");
+        assertThatThrownBy(() -> RunFolder.existing(runs, "third")).hasMessageEndingWith("(ADG-130)");
     }
 
     @Test
@@ -84,13 +84,13 @@ class RunFolderTest {
         Path file = Files.createFile(runs.resolve("file"));
 
         assertThatThrownBy(() -> RunFolder.create(file, "first"))
-                .hasMessageContainingAll(file + " is a file", "--runs", "ADG-703");
+                .hasMessageContainingAll(file + " is a file", "--runs", "ADG-624");
     }
 
     @Test
     void refusesAPathThatKafkaWouldSplit() {
         assertThatThrownBy(() -> RunFolder.create(runs.resolve("a,b"), "first"))
-                .hasMessageContainingAll("comma", "--runs", "ADG-703");
+                .hasMessageContainingAll("comma", "--runs", "ADG-624");
     }
 
     @Test

@@ -61,7 +61,7 @@ class RunReportTest {
         assertThatThrownBy(() -> write(Reports.of(OURS, POOLED, MERCY, OTHER)))
                 .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("The folder " + folder + " cannot be written: ")
-                .hasMessageEndingWith(". Free space or fix its permissions, then start again. (ADG-703)");
+                .hasMessageEndingWith(". Free space or fix its permissions, then start again. (ADG-624)");
         assertThat(folder.resolve("report.html")).doesNotExist();
     }
 

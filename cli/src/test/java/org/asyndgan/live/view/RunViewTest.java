@@ -204,11 +204,11 @@ class RunViewTest {
         void thatTheRunWaitsFor() {
             view.record(record(1, List.of(fold(0, 1)), List.of()), START);
             publish(1, FoldRecord.Status.ABSENT, START);
-            ofCentre(Alerts.of(Alerts.Kind.STALL, "ADG-309"));
+            ofCentre(Alerts.of(Alerts.Kind.STALL, "ADG-438"));
 
             assertThat(view.summary(START).state()).isEqualTo("waiting for sites");
             assertThat(view.summary(START).alerts())
-                    .contains("ADG-309")
+                    .contains("ADG-438")
                     .noneMatch(alert -> alert.contains("continues"));
         }
 

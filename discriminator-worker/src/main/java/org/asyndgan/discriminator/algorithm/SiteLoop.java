@@ -326,7 +326,7 @@ public final class SiteLoop {
         try {
             return responderFor(batch).answer(batch);
         } catch (CodedException e) {
-            if (e.code() == ErrorCode.DISCRIMINATOR_DIVERGED || e.code() == ErrorCode.ANSWER_LIMIT) {
+            if (e.code() == ErrorCode.TRAINING_DIVERGED || e.code() == ErrorCode.ANSWER_LIMIT) {
                 transitionTo(Participation.failed(e.code()));
             }
             throw e;

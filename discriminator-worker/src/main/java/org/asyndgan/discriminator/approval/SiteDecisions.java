@@ -29,7 +29,7 @@ public record SiteDecisions(AuditLog log) {
      * Approves a run under the terms that a person has read.
      *
      * @param sha256 the {@linkplain RunReview#sha256 hash of that review}
-     * @throws CodedException ADG-436 if no run has this name or its latest review has a different hash, ADG-437
+     * @throws CodedException ADG-437 if no run has this name or its latest review has a different hash, ADG-437
      *     if the site cannot join it or has missed it, ADG-434 if the log cannot be written
      */
     public void approve(String run, String sha256, String by) {
@@ -38,7 +38,7 @@ public record SiteDecisions(AuditLog log) {
         String expected = review(run).sha256();
         if (!expected.equalsIgnoreCase(sha256)) {
             throw new CodedException(
-                    ErrorCode.RUN_NOT_SEEN,
+                    ErrorCode.RUN_NOT_APPROVABLE,
                     "The review of run " + run + " does not have the SHA-256 " + sha256
                             + "; the run or the site's settings or data may have changed. Read it again with"
                             + " `asyndgan runs show " + run + "`, and pass the hash after \"To approve\".");
@@ -61,7 +61,7 @@ public record SiteDecisions(AuditLog log) {
      * Declines a run, or withdraws its approval.
      *
      * @param note a comment, which is never published
-     * @throws CodedException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
+     * @throws CodedException ADG-437 if the site has seen no such run, ADG-434 if the log cannot be written
      */
     public void decline(String run, String by, String note) {
         log.appendRestriction(AuditEntry.of(AuditEvent.DECLINED, by, note)
@@ -86,7 +86,7 @@ public record SiteDecisions(AuditLog log) {
         return log.history().reviews();
     }
 
-    /** Returns the latest review of a run. Throws ADG-436 if the site has not seen the run. */
+    /** Returns the latest review of a run. Throws ADG-437 if the site has not seen the run. */
     public RunReview review(String run) {
         return log.history().review(run);
     }

@@ -290,11 +290,11 @@ public final class SiteHistory {
                 .toList();
     }
 
-    /** The latest {@link AuditEvent#SEEN} entry of a run. Throws ADG-436 if there is none. */
+    /** The latest {@link AuditEvent#SEEN} entry of a run. Throws ADG-437 if there is none. */
     public synchronized AuditEntry seen(String name) {
         if (!runs.containsKey(name)) {
             throw new CodedException(
-                    ErrorCode.RUN_NOT_SEEN,
+                    ErrorCode.RUN_NOT_APPROVABLE,
                     "The site has not seen run " + name + "; known runs are " + runs.keySet()
                             + ". A run appears once the centre has opened it for this site and the site's worker is running.");
         }

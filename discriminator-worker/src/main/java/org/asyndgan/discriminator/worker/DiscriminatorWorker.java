@@ -25,7 +25,7 @@ public final class DiscriminatorWorker {
      * @param folder must be missing or empty
      * @param progress is told after each step of the denoiser's training, which can take minutes
      * @return a summary for the person who approves runs
-     * @throws CodedException ADG-424 if the folder is not empty or cannot be written
+     * @throws CodedException ADG-112 if the folder is not empty or cannot be written
      */
     public static String dryRun(WorkerArguments arguments, Path folder, TrainingProgress progress) {
         return Settings.withBean(

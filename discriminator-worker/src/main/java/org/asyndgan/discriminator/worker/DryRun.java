@@ -416,7 +416,7 @@ final class DryRun {
 
     private static CodedException unusable(Path folder, String why, Exception cause) {
         return new CodedException(
-                ErrorCode.DRY_RUN_FOLDER,
+                ErrorCode.FOLDER_NOT_WRITABLE,
                 "Folder " + folder + " of the dry run " + why + ". Specify another with --dry-run.",
                 cause);
     }

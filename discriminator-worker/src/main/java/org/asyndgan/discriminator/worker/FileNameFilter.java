@@ -22,17 +22,58 @@ import org.asyndgan.imaging.dataset.DatasetException;
 record FileNameFilter(Path data) {
 
     private static final int MAX_CAUSES = 20;
-    private static final Set<ErrorCode> CODES_WITHOUT_NAMES = codesWithoutNames();
-
-    private static Set<ErrorCode> codesWithoutNames() {
-        Set<ErrorCode> codes = EnumSet.of(ErrorCode.STYLE_WITHOUT_CHANNEL, ErrorCode.NATIVE_LIBRARY_NOT_LOADED);
-        codes.addAll(EnumSet.range(ErrorCode.BROKER_UNREACHABLE, ErrorCode.NO_SUCH_RUN));
-        codes.addAll(EnumSet.range(ErrorCode.SNAPSHOT_NOT_WRITTEN, ErrorCode.PURGE_INCOMPLETE));
-        codes.addAll(EnumSet.range(ErrorCode.SETTING_MISSING, ErrorCode.STATE_FOLDER_UNUSABLE));
-        codes.addAll(EnumSet.range(ErrorCode.UNET_DIVERGED, ErrorCode.GPU_OUT_OF_MEMORY));
-        codes.addAll(EnumSet.range(ErrorCode.UNKNOWN_ENGINE, ErrorCode.KIT_INVALID));
-        return codes;
-    }
+    
+/** Add a code only if none of its messages can hold the name of a patient or of a patient's file. */
+private static final Set<ErrorCode> CODES_WITHOUT_NAMES = EnumSet.of(ErrorCode.BROKER_UNREACHABLE,
+ErrorCode.REGISTRY_UNREACHABLE,
+ErrorCode.SCHEMA_INCOMPATIBLE,
+ErrorCode.TOPIC_MISSING,
+ErrorCode.TOPIC_UNSUITABLE,
+ErrorCode.BROKER_REFUSES,
+ErrorCode.REGISTRY_REFUSES,
+ErrorCode.CERTIFICATE_EXPIRED,
+ErrorCode.PORT_TAKEN,
+ErrorCode.FOLDER_NOT_WRITABLE,
+ErrorCode.FOLDER_IN_USE,
+ErrorCode.WORKER_FENCED,
+ErrorCode.RECORD_TOO_LARGE,
+ErrorCode.RECORD_UNREADABLE,
+ErrorCode.RECORDS_LOST,
+ErrorCode.BROKER_FAILED,
+ErrorCode.TRANSACTION_HANGS,
+ErrorCode.OTHER_MASKS_SHARED,
+ErrorCode.NO_SUCH_RUN,
+ErrorCode.STYLE_WITHOUT_CHANNEL,
+ErrorCode.SNAPSHOT_NOT_WRITTEN,
+ErrorCode.SNAPSHOT_UNREADABLE,
+ErrorCode.TRAINING_DIVERGED,
+ErrorCode.SNAPSHOT_VERSION,
+ErrorCode.OTHER_TRAINING,
+ErrorCode.ANSWER_LIMIT,
+ErrorCode.ANSWER_JOURNAL_UNUSABLE,
+ErrorCode.SECRET_UNUSABLE,
+ErrorCode.CACHE_UNUSABLE,
+ErrorCode.OUTSIDE_POLICY,
+ErrorCode.TOO_FEW_PATIENTS,
+ErrorCode.RUN_UNSUITABLE,
+ErrorCode.AUDIT_LOG_UNUSABLE,
+ErrorCode.AUDIT_LOG_NOT_FOUND,
+ErrorCode.RUN_NOT_APPROVABLE,
+ErrorCode.COPY_ALARM,
+ErrorCode.LOG_CONTRADICTED,
+ErrorCode.APPROVED_FILES_CHANGED,
+ErrorCode.PURGE_INCOMPLETE,
+ErrorCode.SETTING_INVALID,
+ErrorCode.SETTING_UNKNOWN,
+ErrorCode.RUN_MISMATCH,
+ErrorCode.RUN_NAME_REUSED,
+ErrorCode.STATE_FOLDER_UNUSABLE,
+ErrorCode.OUT_OF_MEMORY,
+ErrorCode.GPU_UNSUPPORTED,
+ErrorCode.NATIVE_LIBRARY_NOT_LOADED,
+ErrorCode.UNKNOWN_ENGINE,
+ErrorCode.PLAIN_TEXT_REFUSED,
+ErrorCode.KIT_INVALID);
 
     /** Returns an error that is safe to print. Of an unexpected one, only the class and the stack trace are kept. */
     RuntimeException redact(Throwable error) {

@@ -37,7 +37,7 @@ final class RoundTask implements RunTask {
             isInterrupted = true;
         } catch (RuntimeException e) {
             isInterrupted = true;
-            if (e instanceof CodedException coded && coded.code() == ErrorCode.UNET_DIVERGED) {
+            if (e instanceof CodedException coded && coded.code() == ErrorCode.TRAINING_DIVERGED) {
                 // A worker that serves only this run exits next.
                 rounds.leave();
             }

@@ -32,24 +32,17 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
     private static final Logger LOG = LoggerFactory.getLogger(RunReviewer.class);
 
     /** Errors that a stray, half-copied or unreadable file can cause in any run. */
-    private static final Set<ErrorCode> FOLDER_FAULTS = EnumSet.of(
-            ErrorCode.DATA_FOLDER_MISSING,
-            ErrorCode.NO_SITES,
-            ErrorCode.NO_IMAGES,
-            ErrorCode.UNPAIRED_FILE,
-            ErrorCode.SIZE_MISMATCH,
-            ErrorCode.IMAGE_UNREADABLE,
-            ErrorCode.TOO_FEW_CASES,
-            ErrorCode.MANIFEST_FILE_MISSING,
-            ErrorCode.MANIFEST_INVALID,
-            ErrorCode.DUPLICATE_CASE,
-            ErrorCode.DATA_WARNINGS,
-            ErrorCode.DATASET_JSON_INVALID,
-            ErrorCode.NIFTI_INVALID,
-            ErrorCode.GRID_MISMATCH,
-            ErrorCode.DICOM_INVALID,
-            ErrorCode.CACHE_UNUSABLE,
-            ErrorCode.STATE_FOLDER_UNUSABLE);
+    private static final Set<ErrorCode> FOLDER_FAULTS = EnumSet.of(ErrorCode.NO_IMAGES,
+ErrorCode.UNPAIRED_FILE,
+ErrorCode.SIZE_MISMATCH,
+ErrorCode.IMAGE_UNREADABLE,
+ErrorCode.TOO_FEW_CASES,
+ErrorCode.MANIFEST_INVALID,
+ErrorCode.DUPLICATE_CASE,
+ErrorCode.DATA_WARNINGS,
+ErrorCode.DATASET_JSON_INVALID,
+ErrorCode.CACHE_UNUSABLE,
+ErrorCode.STATE_FOLDER_UNUSABLE);
 
     private final SiteProperties properties;
     private final SiteDecisions decisions;

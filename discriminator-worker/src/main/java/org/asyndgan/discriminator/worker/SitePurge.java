@@ -45,7 +45,7 @@ public final class SitePurge {
      *
      * @param by the person who asked for it
      * @param out receives one line for each thing that was removed or kept
-     * @throws CodedException ADG-453 if the site's worker is running, ADG-454 if a file cannot be deleted
+     * @throws CodedException ADG-116 if the site's worker is running, ADG-454 if a file cannot be deleted
      */
     public static void run(AuditLog log, String by, Consumer<String> out) {
         var purge = new SitePurge(log, out);
@@ -72,7 +72,7 @@ public final class SitePurge {
 
     private CodedException inUse() {
         return new CodedException(
-                ErrorCode.STATE_IN_USE,
+                ErrorCode.FOLDER_IN_USE,
                 "The worker of site " + log.site() + " is using " + state + ", so nothing was removed. Stop the worker,"
                         + " for example with `systemctl stop asyndgan@site`, and repeat this command.");
     }

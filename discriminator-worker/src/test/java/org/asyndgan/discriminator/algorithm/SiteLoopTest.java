@@ -174,7 +174,7 @@ class SiteLoopTest {
         log.batches.add(new SiteInbox.Received(
                 batch.withImages(FloatTensor.adopt(huge, batch.images().shape())), 0));
 
-        assertThatThrownBy(start()::pollOnce).hasMessageContaining("ADG-401");
+        assertThatThrownBy(start()::pollOnce).hasMessageContaining("ADG-303");
 
         assertThat(log.presented).containsExactly(ParticipationState.JOINED, ParticipationState.FAILED);
         assertThat(snapshots.latest(SiteState.class)).isEmpty();

@@ -121,7 +121,7 @@ class SiteControllerTest {
 
         HttpResponse<?> refused = post("/api/runs/nuclei/approve?sha256=abc");
         assertThat(refused.code()).isEqualTo(409);
-        assertThat(refused.getBody(String.class).orElseThrow()).contains("ADG-436");
+        assertThat(refused.getBody(String.class).orElseThrow()).contains("ADG-437");
 
         String sha256 = decisions.review("nuclei").sha256();
         decisions

@@ -115,7 +115,7 @@ class DryRunTest {
 
         assertThatThrownBy(() -> run(Map.of()))
                 .isInstanceOf(CodedException.class)
-                .hasMessageContainingAll(there.toString(), "not empty", "--dry-run", "ADG-424");
+                .hasMessageContainingAll(there.toString(), "not empty", "--dry-run", "ADG-112");
     }
 
     @Test
@@ -125,7 +125,7 @@ class DryRunTest {
         assertThatThrownBy(() -> run(Map.of()))
                 .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("Folder " + folder.resolve("leaves") + " of the dry run cannot be written: ")
-                .hasMessageContainingAll("--dry-run", "ADG-424");
+                .hasMessageContainingAll("--dry-run", "ADG-112");
     }
 
     @Test

@@ -29,8 +29,8 @@ class FileNameFilterTest {
         var suppressing = new CodedException(ErrorCode.BROKER_FAILED, "The broker failed.");
         suppressing.addSuppressed(new NoSuchFileException(NAME));
         return Stream.of(
-                new CodedException(ErrorCode.NIFTI_INVALID, NAME),
-                new CodedException(ErrorCode.DICOM_INVALID, NAME),
+                new CodedException(ErrorCode.IMAGE_UNREADABLE, NAME),
+                new CodedException(ErrorCode.SIZE_MISMATCH, NAME),
                 new CodedException(ErrorCode.VOLUME_TOO_LARGE, NAME),
                 new DatasetException(ErrorCode.SETTING_INVALID, NAME),
                 new CodedException(ErrorCode.CACHE_UNUSABLE, "The cache failed.", new NoSuchFileException(NAME)),
@@ -52,9 +52,9 @@ class FileNameFilterTest {
 
     @Test
     void anErrorOfTheDataKeepsItsCodeAndSaysWhatToDo() {
-        var error = new CodedException(ErrorCode.NIFTI_INVALID, NAME);
+        var error = new CodedException(ErrorCode.IMAGE_UNREADABLE, NAME);
 
-        assertThat(filter.redact(error)).hasMessageContainingAll("asyndgan inspect", "ADG-630");
+        assertThat(filter.redact(error)).hasMessageContainingAll("asyndgan inspect", "ADG-206");
         assertThat(new FileNameFilter(Path.of("lost")).redact(error)).hasMessageContaining("no folder lost");
     }
 

@@ -188,11 +188,11 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         terms = Map.of("copy-check", "pause");
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
         assertThat(person().review("old").differences()).contains("withhold-body: true -> not set");
-        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-437");
 
         terms = approved;
         assertThat(start(Approval.MANUAL).select(List.of(sameName))).isEmpty();
-        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-437");
     }
 
     @Test
@@ -405,7 +405,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         assertThatThrownBy(() -> approve(OLD)).hasMessageContainingAll("closed", "ADG-437");
         assertThat(runs.select(List.of(OLD))).isEmpty();
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
-        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-437");
         approve(OLD);
         assertThat(runs.select(List.of(OLD))).contains(OLD);
     }

@@ -411,7 +411,7 @@ class SiteWorkerIT {
         Started site = answer(start(Map.of()), run, 0, 1);
         List<String> lines = new ArrayList<>();
         assertThatThrownBy(() -> SitePurge.run(person().log(), "Ada", lines::add))
-                .hasMessageContaining("ADG-453");
+                .hasMessageContaining("ADG-116");
         site.stop();
         assertThat(filesBelow(state))
                 .filteredOn(file -> file.toString().matches(".*(safetensors|[.]files/|[.]examples/|cache/.*/.*/).*"))

@@ -115,7 +115,7 @@ final class WaitTelemetry {
         if (!missing.isEmpty()) {
             return "The run waits for " + names(missing) + ", because less than half of the data is present. Ask the"
                     + " sites to reconnect, resume or decline, or restart the generator with --without "
-                    + names(missing) + ". (" + ErrorCode.DATA_MISSING + ")";
+                    + names(missing) + ". (" + ErrorCode.RUN_STALLED + ")";
         }
         return "";
     }

@@ -311,7 +311,7 @@ class GeneratorWorkerIT {
                 .block()
                 .getDetails()
                 .toString();
-        until(() -> health.get().contains("--without north,south. (ADG-309)"), first, site);
+        until(() -> health.get().contains("--without north,south. (ADG-438)"), first, site);
         until(() -> first.waitingFor().equals("sites north,south"), first);
         first.stop();
 

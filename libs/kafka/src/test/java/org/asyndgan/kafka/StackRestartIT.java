@@ -34,7 +34,7 @@ class StackRestartIT {
                 var registry = new SchemaRegistry(
                         RegistrySettings.plain(first.registry().url()))) {
             assertThatThrownBy(() -> registry.write(TOPIC, MERCY))
-                    .hasMessageContainingAll("RevocationMessage", "ADG-105");
+                    .hasMessageContainingAll("RevocationMessage", "ADG-104");
             assertRefusesAnIncompatibleSchema(registry, first.registry().url());
             provisioner.provision(List.of(TOPIC));
             Records.send(first.broker().bootstrapServers(), TOPIC.name(), registry.write(TOPIC, MERCY));

@@ -197,7 +197,7 @@ public final class LocalBroker implements AutoCloseable {
             return writeFailure();
         }
         return new CodedException(
-                ErrorCode.BROKER_NOT_STARTED,
+                ErrorCode.SERVER_NOT_STARTED,
                 "The local broker did not start on " + bootstrapServers() + " with its data in " + folder.path() + ": "
                         + cause + ". If the folder was written by another version of Kafka, choose a new one.",
                 cause);

@@ -196,7 +196,7 @@ public final class LocalRegistry implements AutoCloseable {
 
     private CodedException notStarted(String why, Exception cause) {
         return new CodedException(
-                ErrorCode.REGISTRY_NOT_STARTED,
+                ErrorCode.SERVER_NOT_STARTED,
                 "The local schema registry did not start: " + why + ". See its log at " + log() + ".",
                 cause);
     }

@@ -140,7 +140,7 @@ class LocalBrokerIT {
                 .hasMessageStartingWith(
                         "The local broker did not start on 127.0.0.1:" + broker.port() + " with its data in " + folder)
                 .hasMessageContaining("node id 7")
-                .hasMessageEndingWith("(ADG-115)");
+                .hasMessageEndingWith("(ADG-113)");
     }
 
     private static LocalBroker started(Path data) {

@@ -137,7 +137,7 @@ public final class Worker {
                 LOG.info("Serving /health and /prometheus url={}", server.getURI());
             } catch (RuntimeException e) {
                 throw new CodedException(
-                        ErrorCode.HTTP_BIND_FAILED,
+                        ErrorCode.PORT_TAKEN,
                         "The HTTP server cannot listen on " + http.host() + ":" + http.port()
                                 + ". Set asyndgan.http.port to a free port (0 picks one), and asyndgan.http.host"
                                 + " to an address of this machine.",

@@ -13,11 +13,11 @@ class FailureTest {
 
     @Test
     void reportsTheMessageOfOurOwnExceptionThroughAnyWrapper() {
-        Exception ours = new DatasetException(ErrorCode.DATA_FOLDER_MISSING, "There is no folder x.\nName one.");
+        Exception ours = new DatasetException(ErrorCode.NO_IMAGES, "There is no folder x.\nName one.");
 
         Failure failure = Failure.of("site", new RuntimeException("wrapped", new IOException(ours)));
 
-        assertThat(failure).isEqualTo(new Failure("There is no folder x. Name one. (ADG-201)", true));
+        assertThat(failure).isEqualTo(new Failure("There is no folder x. Name one. (ADG-203)", true));
     }
 
     @Test

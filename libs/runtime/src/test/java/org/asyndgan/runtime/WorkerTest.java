@@ -69,7 +69,7 @@ class WorkerTest {
 
         assertThat(code).isEqualTo(Worker.FAILED);
         assertThat(stderr.toString(StandardCharsets.UTF_8))
-                .contains("asyndgan.threads", "many", "ADG-502")
+                .contains("asyndgan.threads", "many", "ADG-503")
                 .hasLineCount(1);
     }
 
@@ -80,7 +80,7 @@ class WorkerTest {
 
             assertThat(code).isEqualTo(Worker.FAILED);
             assertThat(stderr.toString(StandardCharsets.UTF_8))
-                    .contains("127.0.0.1:" + taken.getLocalPort(), "asyndgan.http.port", "ADG-510")
+                    .contains("127.0.0.1:" + taken.getLocalPort(), "asyndgan.http.port", "ADG-111")
                     .hasLineCount(1);
         }
     }

@@ -164,7 +164,7 @@ public final class SegmentationTraining implements AutoCloseable {
      * Takes one optimiser step.
      *
      * @return the mean loss of its batches before the step
-     * @throws CodedException ADG-603 if the training has diverged
+     * @throws CodedException ADG-303 if the training has diverged
      */
     public double step() {
         network.parameters().zeroGradients();
@@ -247,7 +247,7 @@ public final class SegmentationTraining implements AutoCloseable {
     private void requireFinite(boolean isFinite) {
         if (!isFinite) {
             throw new CodedException(
-                    ErrorCode.UNET_DIVERGED,
+                    ErrorCode.TRAINING_DIVERGED,
                     "The U-Net diverged at step " + step
                             + ": its loss or a weight is not finite. A restart would repeat"
                             + " this; start a new run with a lower segmentation.learningRate in the run file.");
@@ -284,7 +284,7 @@ public final class SegmentationTraining implements AutoCloseable {
         return NetworkFile.of("segmentation", run, network.parameters(), metadata);
     }
 
-    /** A copy of the current weights, [P]. Throws ADG-603 if one is not finite. */
+    /** A copy of the current weights, [P]. Throws ADG-303 if one is not finite. */
     public FloatTensor weights() {
         return FloatTensor.adopt(finiteWeights(), network.parameters().count());
     }
@@ -296,7 +296,7 @@ public final class SegmentationTraining implements AutoCloseable {
     /**
      * Captures everything that the next step depends on, apart from samples and settings.
      *
-     * @throws CodedException ADG-603 if a weight is not finite
+     * @throws CodedException ADG-303 if a weight is not finite
      */
     public Snapshot<?> snapshot() {
         float[] weights = finiteWeights();

@@ -199,8 +199,8 @@ class SegmentationTrainingTest {
 
         assertThatThrownBy(training::snapshot)
                 .isInstanceOf(CodedException.class)
-                .hasMessageContaining("ADG-603");
-        assertThatThrownBy(training::step).hasMessageContainingAll("step 1", "segmentation.learningRate", "ADG-603");
+                .hasMessageContaining("ADG-303");
+        assertThatThrownBy(training::step).hasMessageContainingAll("step 1", "segmentation.learningRate", "ADG-303");
     }
 
     /** The network begins right. Each weight moves by 1.8 times the sum of the rates: 7.3 by step 50, 11 by step 100. */

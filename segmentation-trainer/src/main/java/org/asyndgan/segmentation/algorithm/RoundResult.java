@@ -39,7 +39,7 @@ public record RoundResult(
             return StateJson.read(Files.readString(file), RoundResult.class);
         } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.SCORE_UNREADABLE,
+                    ErrorCode.RESULT_UNUSABLE,
                     "The result of the rounds in " + file + " cannot be read: " + FileErrors.reason(e)
                             + ". Start the trainer again.",
                     e);

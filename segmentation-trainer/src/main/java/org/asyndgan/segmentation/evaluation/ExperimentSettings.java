@@ -25,7 +25,7 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
     private static final int U_NET_METHOD = 6;
 
-    /** Fails with  ADG-622 if there are no training cases. */
+    /** Fails with  ADG-208 if there are no training cases. */
     public ExperimentSettings {
         if (data.trainingSites().isEmpty()) {
             throw lacking(data, "train");
@@ -36,7 +36,7 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
         return data.sites().stream().anyMatch(site -> !site.cases(Split.TEST).isEmpty());
     }
 
-    /** Fails with ADG-622 if there are none. */
+    /** Fails with ADG-208 if there are none. */
     public void requireTestCases() {
         if (!hasTestCases()) {
             throw lacking(data, "test");
@@ -45,7 +45,7 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
 
     private static CodedException lacking(DatasetFolder data, String split) {
         return new CodedException(
-                ErrorCode.EXPERIMENT_DATA_MISSING,
+                ErrorCode.TOO_FEW_CASES,
                 "Folder " + data.root() + " has no cases to " + split + " on. Mark some \"" + split
                         + "\" in the manifest's split column.");
     }

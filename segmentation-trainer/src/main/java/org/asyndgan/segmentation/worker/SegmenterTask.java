@@ -182,7 +182,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             writing.to(state.resolve(name));
         } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
+                    ErrorCode.RESULT_UNUSABLE,
                     "The training result cannot be written to " + state + " (" + FileErrors.reason(e)
                             + "). Free up disk space or fix the folder's permissions, then restart the trainer.",
                     e);

@@ -100,7 +100,7 @@ public final class SiteDiscriminator implements Responder {
     /**
      * Trains on a batch and returns its gradient, [B, C, H, W]. An invalid batch is refused and leaves D unchanged.
      *
-     * @throws CodedException ADG-401 if the training has diverged, ADG-402 after {@link #maxAnswers} answers
+     * @throws CodedException ADG-303 if the training has diverged, ADG-402 after {@link #maxAnswers} answers
      */
     @Override
     public SiteAnswer answer(SyntheticBatch batch) {
@@ -256,7 +256,7 @@ public final class SiteDiscriminator implements Responder {
     private void requireFinite(double losses, FloatTensor gradient) {
         if (!Double.isFinite(losses) || !gradient.isFinite()) {
             throw new CodedException(
-                    ErrorCode.DISCRIMINATOR_DIVERGED,
+                    ErrorCode.TRAINING_DIVERGED,
                     "The discriminator's loss or gradient is not finite at its step " + steps
                             + network.parameters().originOfNonFinite() + ". Nothing was sent or saved, and a restart"
                             + " would repeat it. Start a new run with a lower discriminator.learningRate in the run file.");

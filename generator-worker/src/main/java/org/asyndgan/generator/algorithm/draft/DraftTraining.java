@@ -297,7 +297,7 @@ public final class DraftTraining {
         accumulate(batch, NoisySample.stack(samples, NoisySample::denoised), Diffusion.classWeights(classCounts));
         if (!Double.isFinite(trainer.step(progress))) {
             throw new CodedException(
-                    ErrorCode.GENERATOR_DIVERGED,
+                    ErrorCode.TRAINING_DIVERGED,
                     "The draft network's gradient is not finite at its update " + trainer.steps()
                             + ", so the step was not written. Start a new run with another --seed.");
         }

@@ -139,7 +139,7 @@ final class AdversarialTraining {
     static void requireNearDrafts(long step, float distance, double limit) {
         if (!(distance <= limit)) {
             throw new CodedException(
-                    ErrorCode.GENERATOR_DIVERGED,
+                    ErrorCode.TRAINING_DIVERGED,
                     "The generator has diverged at step " + step
                             + ": it changes its drafts or class colours by more than "
                             + Math.round(100 * limit / 2)
@@ -151,7 +151,7 @@ final class AdversarialTraining {
     private void requireFinite(long step) {
         if (!versions.current().isFinite()) {
             throw new CodedException(
-                    ErrorCode.GENERATOR_DIVERGED,
+                    ErrorCode.TRAINING_DIVERGED,
                     "A weight of the generator is not finite after step " + step
                             + network.parameters().originOfNonFinite()
                             + ", so the step was not written. Start a new run with a lower learningRate in the run file.");

@@ -82,7 +82,7 @@ public final class MaskLibrary {
     /**
      * Stores masks in a temporary file in this folder instead of on the heap. Call it before adding any mask.
      *
-     * @return the file, which the caller closes; its I/O errors are thrown as ADG-308
+     * @return the file, which the caller closes; its I/O errors are thrown as ADG-112
      */
     public ScratchFile storeIn(Path folder) {
         return store.moveTo(folder);

@@ -18,9 +18,9 @@ final class MaskStore {
 
     private int size;
 
-    /** Call it while the store is empty. The caller closes the file, whose I/O errors are thrown as ADG-308. */
+    /** Call it while the store is empty. The caller closes the file, whose I/O errors are thrown as ADG-112. */
     ScratchFile moveTo(Path folder) {
-        fileOrNull = new ScratchFile(folder, 1, ErrorCode.MASKS_NOT_STORED);
+        fileOrNull = new ScratchFile(folder, 1, ErrorCode.FOLDER_NOT_WRITABLE);
         return fileOrNull;
     }
 

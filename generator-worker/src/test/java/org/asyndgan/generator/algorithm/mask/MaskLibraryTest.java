@@ -85,7 +85,7 @@ class MaskLibraryTest {
     void namesAFolderThatCannotBeWritten() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
 
-        assertThatThrownBy(() -> library.storeIn(file)).hasMessageContainingAll("ADG-308", file.toString());
+        assertThatThrownBy(() -> library.storeIn(file)).hasMessageContainingAll("ADG-112", file.toString());
     }
 
     @Test

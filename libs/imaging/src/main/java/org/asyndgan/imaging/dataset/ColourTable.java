@@ -171,6 +171,6 @@ record ColourTable(Map<Integer, Integer> values, Map<String, Integer> names) {
     }
 
     private static DatasetException invalid(String message) {
-        return new DatasetException(ErrorCode.LABEL_NOT_INTEGER, message);
+        return new DatasetException(ErrorCode.LABEL_FORMAT_UNSUITABLE, message);
     }
 }

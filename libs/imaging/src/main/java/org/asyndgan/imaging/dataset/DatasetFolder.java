@@ -38,7 +38,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     /**
      * Finds the sites and their cases, as {@link SiteFolder#open(Path)} does.
      *
-     * @throws DatasetException ADG-201 to 204 or 211 to 213 if the folders, files or manifest are invalid, ADG-218 if a
+     * @throws DatasetException ADG-203 to 204 or 211 to 213 if the folders, files or manifest are invalid, ADG-218 if a
      *     folder name gives no valid site name of its own
      */
     public static DatasetFolder open(Path root) {
@@ -63,7 +63,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
                 : siteFolders(root);
         if (names.isEmpty()) {
             throw new DatasetException(
-                    ErrorCode.NO_SITES,
+                    ErrorCode.NO_IMAGES,
                     "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels.");
         }
         if (manifest.isEmpty()) {
@@ -84,7 +84,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
                 names.stream().flatMap(name -> Split.ofWord(name).stream()).toList();
         if (names.size() > 1 && splits.size() == names.size() && splits.contains(Split.TRAIN)) {
             throw new DatasetException(
-                    ErrorCode.NO_SITES,
+                    ErrorCode.NO_IMAGES,
                     "The folders " + names + " in " + root
                             + " are splits of one data set, not sites: each would be"
                             + " trained on. Move their images into one site folder and add a manifest.csv with the"
@@ -134,13 +134,13 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     /**
      * Returns a copy that applies a label mapping.
      *
-     * @throws DatasetException ADG-219 if a rule names an unknown site
+     * @throws DatasetException ADG-218 if a rule names an unknown site
      */
     public DatasetFolder with(LabelMapping mapping) {
         for (String site : mapping.sites()) {
             if (sites.stream().noneMatch(folder -> folder.name().equals(site))) {
                 throw new DatasetException(
-                        ErrorCode.LABEL_MAP_UNKNOWN_SITE,
+                        ErrorCode.SITE_NAME_INVALID,
                         "The label mapping names the site " + site + ", but " + root + " has only "
                                 + sites.stream().map(SiteFolder::name).collect(Collectors.joining(", "))
                                 + ". Use the site's folder name in --label-map.");
@@ -167,7 +167,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         Path folder = child(root, name);
         if (manifest.isPresent() && (name.isEmpty() || !Files.isDirectory(folder))) {
             throw new DatasetException(
-                    ErrorCode.MANIFEST_FILE_MISSING,
+                    ErrorCode.MANIFEST_INVALID,
                     "Manifest " + manifest.get().path() + " names the site \"" + name + "\", but " + root
                             + " has no folder of that name. Add the folder, or remove the site's lines.");
         }
@@ -196,7 +196,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
             String wanted = written.toLowerCase(Locale.ROOT);
             if (Files.isDirectory(folder.resolve(written)) && !Files.isDirectory(folder.resolve(wanted))) {
                 throw new DatasetException(
-                        ErrorCode.NO_SITES,
+                        ErrorCode.NO_IMAGES,
                         "Folder " + folder + " has a folder " + written + " but " + wanted
                                 + " is expected. Rename it.");
             }
@@ -211,7 +211,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     static void requireFolder(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new DatasetException(
-                    ErrorCode.DATA_FOLDER_MISSING,
+                    ErrorCode.NO_IMAGES,
                     "There is no folder " + folder + ". Specify a folder with the subfolders images and labels, or a"
                             + " parent folder with one such folder per site.");
         }

@@ -89,8 +89,8 @@ public final class LabelReader {
      * Returns the label values after applying the site's mapping.
      *
      * @return a single-channel image
-     * @throws DatasetException ADG-215 if the label has an unknown colour, floats or meaningful alpha, ADG-216 if its palette
-     *     differs from the site's, ADG-217 if it is a JPEG
+     * @throws DatasetException ADG-215 if the label has an unknown colour, floats or meaningful alpha, ADG-215 if its palette
+     *     differs from the site's, ADG-215 if it is a JPEG
      */
     public RawImage numbers(StoredImage label, Path file) {
         return mapping.apply(unmapped(label, file));
@@ -99,7 +99,7 @@ public final class LabelReader {
     RawImage unmapped(StoredImage label, Path file) {
         if (label.isLossy()) {
             throw new DatasetException(
-                    ErrorCode.LOSSY_LABEL,
+                    ErrorCode.LABEL_FORMAT_UNSUITABLE,
                     "Label " + file
                             + " is compressed as a JPEG, which corrupts label values near edges."
                             + " Export the labels again as PNG or TIFF. If only JPEGs exist, convert them to grey PNG;"
@@ -107,7 +107,7 @@ public final class LabelReader {
         }
         if (label.isFloat()) {
             throw new DatasetException(
-                    ErrorCode.LABEL_NOT_INTEGER,
+                    ErrorCode.LABEL_FORMAT_UNSUITABLE,
                     "Label " + file
                             + " has floating-point values. Labels need one integer class per pixel: save it with 8 or"
                             + " 16 bits per sample.");
@@ -119,7 +119,7 @@ public final class LabelReader {
         }
         if (numbers.channels() != 1) {
             throw new DatasetException(
-                    ErrorCode.LABEL_NOT_INTEGER,
+                    ErrorCode.LABEL_FORMAT_UNSUITABLE,
                     "Label " + file + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
                             + " with a palette.");
         }
@@ -131,7 +131,7 @@ public final class LabelReader {
         StoredImage.Alpha alpha = label.alpha();
         if (alpha != StoredImage.Alpha.HARMLESS) {
             throw new DatasetException(
-                    ErrorCode.LABEL_NOT_INTEGER,
+                    ErrorCode.LABEL_FORMAT_UNSUITABLE,
                     "Label " + file
                             + (alpha == StoredImage.Alpha.CARRIES_ALL
                                     ? " has its mask only in the alpha channel; its colour is the same everywhere."
@@ -149,7 +149,7 @@ public final class LabelReader {
         for (int index = 0; index < histogram.length; index++) {
             if (histogram[index] > 0 && !palette.agreesAt(index, first)) {
                 throw new DatasetException(
-                        ErrorCode.PALETTE_MISMATCH,
+                        ErrorCode.LABEL_FORMAT_UNSUITABLE,
                         "Label " + file + " shows index " + index + " of its palette as " + palette.colour(index)
                                 + ", but " + reference.get().file() + " shows it as " + first.colour(index)
                                 + ". An index is a class and must mean the same in all files: save the site's labels"

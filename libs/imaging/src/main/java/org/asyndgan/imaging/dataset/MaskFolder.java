@@ -36,7 +36,7 @@ public final class MaskFolder {
     private final double sliceSpacing;
 
     /**
-     * Lists the files; fails with ADG-201 if the folder cannot be read, or ADG-716 if it has no masks.
+     * Lists the files; fails with ADG-203 if the folder cannot be read, or ADG-716 if it has no masks.
      *
      * @param sliceSpacing the run's, in mm; 0 keeps each file's slices
      */

@@ -44,7 +44,7 @@ public record SiteFolder(
     /**
      * Finds the cases of a site. It reads pictures to find {@link NearDuplicates}, but no volumes or labels.
      *
-     * @throws DatasetException ADG-201 to 204 or 211 to 213 if the folders, files or manifest are invalid
+     * @throws DatasetException ADG-203 to 204 or 211 to 213 if the folders, files or manifest are invalid
      */
     public static SiteFolder open(Path folder) {
         return open(folder, HeldOut.FIFTH);
@@ -56,7 +56,7 @@ public record SiteFolder(
         Path called = folder.toAbsolutePath().normalize().getFileName();
         if (called == null) {
             throw new DatasetException(
-                    ErrorCode.DATA_FOLDER_MISSING,
+                    ErrorCode.NO_IMAGES,
                     "Folder " + folder
                             + " is the file system root, not a site folder. Specify the folder that contains the"
                             + " site's images and labels.");

@@ -218,7 +218,7 @@ final class SiteScanner {
         Optional<String> base = isInside ? ScanFiles.baseName(image) : Optional.empty();
         if (base.isEmpty()) {
             throw new DatasetException(
-                    ErrorCode.MANIFEST_FILE_MISSING,
+                    ErrorCode.MANIFEST_INVALID,
                     "Line " + row.line() + " of manifest " + manifest.path() + " names " + row.file() + ", which is "
                             + (isInside ? "not an image in " : "outside the site folder ") + inside
                             + ". Put the image into that folder, or remove the line.");
@@ -233,7 +233,7 @@ final class SiteScanner {
         for (String ending : NnUnet.endings(folder)) {
             if (!Files.isDirectory(folder.resolve(kind + ending))) {
                 throw new DatasetException(
-                        ErrorCode.NO_SITES,
+                        ErrorCode.NO_IMAGES,
                         "Folder " + folder + " has no folder " + kind + ending + ". A site folder contains images/NAME"
                                 + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
             }

@@ -89,7 +89,7 @@ final class DicomFile {
     /**
      * Reads a file that {@link #isOne} accepts.
      *
-     * @throws CodedException ADG-635 if it is damaged or its header is in an unsupported transfer syntax
+     * @throws CodedException ADG-206 if it is damaged or its header is in an unsupported transfer syntax
      */
     static DicomFile read(Path path) {
         DicomFile file = new DicomFile(path);
@@ -226,7 +226,7 @@ final class DicomFile {
         return path;
     }
 
-    /** Fails with ADG-635 if only another program can decompress the pixels. */
+    /** Fails with ADG-206 if only another program can decompress the pixels. */
     void requireDecodable() {
         if (!reading().isOurs()) {
             throw refused(TransferSyntax.refusal(text(Element.TRANSFER_SYNTAX).orElse("")));
@@ -278,14 +278,14 @@ final class DicomFile {
         return bytes.remaining() < 2 ? otherwise : bytes.getShort(0) & 0xffff;
     }
 
-    /** Creates an ADG-635 error; the reason is a clause without a full stop. */
+    /** Creates an ADG-206 error; the reason is a clause without a full stop. */
     CodedException refused(String why) {
         return refused(why, null);
     }
 
     CodedException refused(String why, Throwable cause) {
         return new CodedException(
-                ErrorCode.DICOM_INVALID, "DICOM file " + path + " cannot be used: " + why + ".", cause);
+                ErrorCode.IMAGE_UNREADABLE, "DICOM file " + path + " cannot be used: " + why + ".", cause);
     }
 
     /** The decoded elements and their tags. */

@@ -36,7 +36,7 @@ public record DicomScan(Path entry, String name, List<Path> files) {
      * Sorts the DICOM files of a folder into scans by their headers. Subfolders are not searched.
      *
      * @return no scan for doses, contours, reports, localisers and screen captures
-     * @throws CodedException ADG-635 if a file is damaged
+     * @throws CodedException ADG-206 if a file is damaged
      */
     public static List<DicomScan> in(Path entry) {
         List<Header> images = filesOf(entry)

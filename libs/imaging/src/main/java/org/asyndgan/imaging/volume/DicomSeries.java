@@ -111,7 +111,7 @@ final class DicomSeries {
      * Reads the files of a scan as one volume.
      *
      * @param use whether the series holds images or labels; padding values are ignored for labels
-     * @throws CodedException ADG-635 if a file is invalid, or the files do not form a volume
+     * @throws CodedException ADG-206 if a file is invalid, or the files do not form a volume
      */
     static Volume read(DicomScan scan, Use use) {
         DicomSeries series = new DicomSeries(
@@ -248,7 +248,7 @@ final class DicomSeries {
 
     private static CodedException refused(Path folder, String why) {
         return new CodedException(
-                ErrorCode.DICOM_INVALID,
+                ErrorCode.IMAGE_UNREADABLE,
                 "DICOM " + (Files.isDirectory(folder) ? "folder " : "file ") + folder + " cannot be used: " + why
                         + ".");
     }

@@ -50,7 +50,7 @@ record DicomSlice(
         }
     }
 
-    /** Decodes a slice; fails with ADG-635 if the file is unsupported. */
+    /** Decodes a slice; fails with ADG-206 if the file is unsupported. */
     static DicomSlice of(DicomFile file, Use use) {
         requireSupported(file, use);
         int height = file.number(Element.ROWS, 0);

@@ -25,7 +25,7 @@ public final class LabelRounding {
      *
      * @param step half the file's quantisation step
      * @param where the file, for messages
-     * @throws CodedException ADG-631 if a value is not an integer in -1 … 65535
+     * @throws CodedException ADG-205 if a value is not an integer in -1 … 65535
      */
     public static float[] round(float[] values, double step, Object where) {
         double tolerance = Math.min(MAX_TOLERANCE, step + FLOAT_TOLERANCE);
@@ -41,7 +41,7 @@ public final class LabelRounding {
 
     private static CodedException refused(float value, double tolerance, Object where) {
         return new CodedException(
-                ErrorCode.GRID_MISMATCH,
+                ErrorCode.SIZE_MISMATCH,
                 String.format(
                         Locale.ROOT,
                         "The labels in %s contain %s, but labels must be integers from 0 to 65535 (tolerance %.3f)."

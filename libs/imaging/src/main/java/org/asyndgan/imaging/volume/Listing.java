@@ -36,13 +36,13 @@ public final class Listing {
         return name(entry).startsWith(".") || isSystemFile(entry);
     }
 
-    /** Lists all entries in order; fails with ADG-201 if the folder cannot be read. */
+    /** Lists all entries in order; fails with ADG-203 if the folder cannot be read. */
     public static List<Path> all(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.sorted().toList();
         } catch (IOException | UncheckedIOException e) {
             throw new CodedException(
-                    ErrorCode.DATA_FOLDER_MISSING,
+                    ErrorCode.NO_IMAGES,
                     "Folder " + folder + " cannot be listed (" + FileErrors.reason(e)
                             + "). Give this user read permission.",
                     e);
@@ -58,11 +58,11 @@ public final class Listing {
                 .toList();
     }
 
-    /** Returns the entry; fails with ADG-201 if the locale cannot decode its name, so that two names could collide. */
+    /** Returns the entry; fails with ADG-203 if the locale cannot decode its name, so that two names could collide. */
     public static Path requireDecodable(Path entry) {
         if (name(entry).indexOf(UNKNOWN) >= 0) {
             throw new CodedException(
-                    ErrorCode.DATA_FOLDER_MISSING,
+                    ErrorCode.NO_IMAGES,
                     "The name of " + entry + " cannot be decoded in this locale. Set LC_ALL=C.UTF-8, or rename it.");
         }
         return entry;

@@ -63,7 +63,7 @@ public final class Radiograph {
      * Decodes an entry that {@link #isOne} accepts, as a viewer shows it: its range of values is scaled to 16 bits, and
      * padding is black.
      *
-     * @throws CodedException ADG-635 if it is damaged or unsupported, or a folder with several radiographs
+     * @throws CodedException ADG-206 if it is damaged or unsupported, or a folder with several radiographs
      */
     public static RawImage read(Path entry) {
         DicomSlice slice = DicomSlice.of(DicomFile.read(onlyFile(entry)), Use.IMAGE);
@@ -85,7 +85,7 @@ public final class Radiograph {
         List<DicomScan> scans = DicomScan.in(entry);
         if (scans.size() != 1) {
             throw new CodedException(
-                    ErrorCode.DICOM_INVALID,
+                    ErrorCode.IMAGE_UNREADABLE,
                     entry + " holds " + scans.size() + " radiographs with pixels, but a case must have one."
                             + " Make each labelled radiograph a case of its own, as images/CASE.dcm.");
         }

@@ -27,7 +27,7 @@ final class SegmentFolder {
 
     private SegmentFolder() {}
 
-    /** Returns none for a file or a DICOM series. Fails with ADG-630 if a {@code meta.json} does not fit the files. */
+    /** Returns none for a file or a DICOM series. Fails with ADG-206 if a {@code meta.json} does not fit the files. */
     static List<Segment> segments(Path folder) {
         if (!Files.isDirectory(folder)
                 || (VolumeFiles.baseName(folder).isPresent() && !VolumeFiles.isAnnotation(folder))) {

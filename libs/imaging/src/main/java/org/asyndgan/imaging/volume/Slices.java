@@ -69,7 +69,7 @@ public final class Slices {
      * @param files at least one; a 4-D file gives up to 8 channels
      * @param plane empty for the acquisition plane; thick or oblique stacks, thin slabs and volumes without a
      *     position are always cut as acquired
-     * @throws CodedException ADG-630 or ADG-635 if a file is unsupported or damaged, ADG-631 if the files are not on
+     * @throws CodedException ADG-206 or ADG-206 if a file is unsupported or damaged, ADG-205 if the files are not on
      *     one grid, ADG-636 if memory runs out
      */
     public static Slices read(List<Path> files, Optional<Plane> plane) {
@@ -201,7 +201,7 @@ public final class Slices {
      * the smaller one wins.
      *
      * @param segmentValues the value, 0 … 65535, for each of the {@link VolumeFiles#segmentNames}
-     * @throws CodedException ADG-631 if the labels do not fit the image, are not integers in 0 … 65535 or have a segment
+     * @throws CodedException ADG-205 if the labels do not fit the image, are not integers in 0 … 65535 or have a segment
      *     without a value; otherwise as {@link #read}
      */
     public RawImage labels(Path label, Map<String, Integer> segmentValues) {
@@ -419,6 +419,6 @@ public final class Slices {
     }
 
     private static CodedException mismatch(String what) {
-        return new CodedException(ErrorCode.GRID_MISMATCH, what + ".");
+        return new CodedException(ErrorCode.SIZE_MISMATCH, what + ".");
     }
 }

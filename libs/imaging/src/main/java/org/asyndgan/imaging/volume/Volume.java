@@ -28,7 +28,7 @@ record Volume(
 
     private static final int MAX_VOXELS = (1 << 28) - 1;
 
-    /** Returns the product of a header's axis lengths; fails with ADG-630 if they are invalid or too large. */
+    /** Returns the product of a header's axis lengths; fails with ADG-206 if they are invalid or too large. */
     static int count(double[] lengths, Path file) {
         double count = Arrays.stream(lengths).reduce(1, (a, b) -> a * b);
         if (count > MAX_VOXELS || !Arrays.stream(lengths).allMatch(length -> length >= 1 && length % 1 == 0)) {

@@ -87,7 +87,7 @@ public final class VolumeFiles {
     /**
      * Returns the segment names of a segment folder or a .seg.nrrd file, and none for other labels. Reads no voxels.
      *
-     * @throws CodedException ADG-630 if the header is damaged
+     * @throws CodedException ADG-206 if the header is damaged
      */
     public static List<String> segmentNames(Path label) {
         return segments(label).stream().map(Segment::name).sorted().toList();
@@ -101,7 +101,7 @@ public final class VolumeFiles {
         }
     }
 
-    /** Reads one volume per channel; fails with ADG-630, ADG-635 or ADG-636. */
+    /** Reads one volume per channel; fails with ADG-206, ADG-206 or ADG-636. */
     static List<Volume> read(Path entry, Use use) {
         VolumeFormat reader = READERS.stream()
                 .filter(format -> format.baseName(entry).isPresent())

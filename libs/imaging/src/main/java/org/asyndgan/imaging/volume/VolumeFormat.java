@@ -19,7 +19,7 @@ interface VolumeFormat {
     /**
      * Reads one volume per channel, all on the same grid.
      *
-     * @throws CodedException ADG-630 or ADG-635 if the content is unsupported or damaged
+     * @throws CodedException ADG-206 or ADG-206 if the content is unsupported or damaged
      */
     List<Volume> read(Path entry, Use use) throws IOException;
 
@@ -34,9 +34,9 @@ interface VolumeFormat {
         return parts.matches() && !Files.isDirectory(file) ? Optional.of(parts.group(1)) : Optional.empty();
     }
 
-    /** Creates an ADG-630 error; the reason is a clause without a full stop. */
+    /** Creates an ADG-206 error; the reason is a clause without a full stop. */
     static CodedException invalid(Path file, String why) {
-        return new CodedException(ErrorCode.NIFTI_INVALID, "Volume " + file + " cannot be used: " + why + ".");
+        return new CodedException(ErrorCode.IMAGE_UNREADABLE, "Volume " + file + " cannot be used: " + why + ".");
     }
 
     /** What the voxels mean. */

@@ -34,7 +34,7 @@ enum VoxelType {
         this.names = names;
     }
 
-    /** Returns the type for a NIfTI code, or an NRRD or MetaImage name; fails with ADG-630 if there is none. */
+    /** Returns the type for a NIfTI code, or an NRRD or MetaImage name; fails with ADG-206 if there is none. */
     static VoxelType of(String name, Path file) {
         return Arrays.stream(values())
                 .filter(type -> name.matches("(?i)" + type.code + "|" + type.names))

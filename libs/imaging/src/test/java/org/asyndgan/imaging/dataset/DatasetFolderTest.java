@@ -306,7 +306,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root.resolve("nowhere")),
                     "There is no folder " + root.resolve("nowhere") + ". Specify a folder with the subfolders images"
-                            + " and labels, or a parent folder with one such folder per site. (ADG-201)");
+                            + " and labels, or a parent folder with one such folder per site. (ADG-203)");
         }
 
         @Test
@@ -314,7 +314,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels."
-                            + " (ADG-202)");
+                            + " (ADG-203)");
         }
 
         @Test
@@ -323,7 +323,7 @@ class DatasetFolderTest {
 
             assertThatThrownBy(() -> DatasetFolder.open(root))
                     .isInstanceOf(DatasetException.class)
-                    .hasMessageContainingAll(root.resolve("mercy").toString(), "no folder images", "ADG-202");
+                    .hasMessageContainingAll(root.resolve("mercy").toString(), "no folder images", "ADG-203");
         }
 
         @Test
@@ -398,7 +398,7 @@ class DatasetFolderTest {
             assertThatThrownBy(() -> DatasetFolder.open(root))
                     .isInstanceOf(DatasetException.class)
                     .hasMessageContainingAll(
-                            "Line 3", "77.png", root.resolve("mercy/images").toString(), "ADG-211");
+                            "Line 3", "77.png", root.resolve("mercy/images").toString(), "ADG-212");
         }
 
         @Test
@@ -409,7 +409,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Manifest " + root.resolve("manifest.csv") + " names the site \"st-mary\", but " + root
-                            + " has no folder of that name. Add the folder, or remove the site's lines. (ADG-211)");
+                            + " has no folder of that name. Add the folder, or remove the site's lines. (ADG-212)");
         }
 
         @Test
@@ -420,7 +420,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Manifest " + root.resolve("manifest.csv") + " names the site \"St-Mary\", but " + root
-                            + " has no folder of that name. Add the folder, or remove the site's lines. (ADG-211)");
+                            + " has no folder of that name. Add the folder, or remove the site's lines. (ADG-212)");
         }
 
         @Test
@@ -442,7 +442,7 @@ class DatasetFolderTest {
                     () -> SiteFolder.open(everything),
                     "Folder " + everything
                             + " is the file system root, not a site folder. Specify the folder that contains the"
-                            + " site's images and labels. (ADG-201)");
+                            + " site's images and labels. (ADG-203)");
         }
 
         @Test
@@ -450,7 +450,7 @@ class DatasetFolderTest {
             Path file = Files.writeString(root.resolve("images"), "A file where a folder should be");
 
             assertThatThrownBy(() -> Listing.all(file))
-                    .hasMessageContainingAll(file.toString(), "Not a directory", "ADG-201");
+                    .hasMessageContainingAll(file.toString(), "Not a directory", "ADG-203");
         }
 
         @Test
@@ -517,7 +517,7 @@ class DatasetFolderTest {
             assertThatThrownBy(() -> DatasetFolder.open(root))
                     .isInstanceOf(DatasetException.class)
                     .hasMessageContainingAll(
-                            "Line 3", "../../mercy/images/00.png", "outside the site folder", "ADG-211");
+                            "Line 3", "../../mercy/images/00.png", "outside the site folder", "ADG-212");
         }
 
         @Test
@@ -575,7 +575,7 @@ class DatasetFolderTest {
                     "The folders [test, train, val] in " + root
                             + " are splits of one data set, not sites: each would"
                             + " be trained on. Move their images into one site folder and add a manifest.csv with the"
-                            + " columns file and split. (ADG-202)");
+                            + " columns file and split. (ADG-203)");
         }
 
         @Test
@@ -587,7 +587,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Folder " + root.resolve("st-mary") + " has a folder Images but images is expected."
-                            + " Rename it. (ADG-202)");
+                            + " Rename it. (ADG-203)");
         }
 
         @Test
@@ -617,7 +617,7 @@ class DatasetFolderTest {
             TestImages.grey(root.resolve("images/M\ufffdller.png"), 8, new int[64]);
             TestImages.grey(root.resolve("labels/M\ufffdller.png"), 8, new int[64]);
 
-            assertThatThrownBy(() -> SiteFolder.open(root)).hasMessageContainingAll("ller.png", "LC_ALL", "ADG-201");
+            assertThatThrownBy(() -> SiteFolder.open(root)).hasMessageContainingAll("ller.png", "LC_ALL", "ADG-203");
         }
 
         private void refused(ThrowingCallable call, String message) {

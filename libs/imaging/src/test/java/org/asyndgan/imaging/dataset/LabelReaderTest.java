@@ -68,7 +68,7 @@ class LabelReaderTest {
 
         refused("Label " + label("b") + " shows index 1 of its palette as #00ff00, but " + label("a")
                 + " shows it as #ff0000. An index is a class and must mean the same in all files: save the site's labels"
-                + " with one palette, or as grey. (ADG-216)");
+                + " with one palette, or as grey. (ADG-215)");
     }
 
     /** Some tools store only the colours that a file uses; decoders pad the palette. */
@@ -205,7 +205,7 @@ class LabelReaderTest {
         refused("Label " + jpeg
                 + " is compressed as a JPEG, which corrupts label values near edges."
                 + " Export the labels again as PNG or TIFF. If only JPEGs exist, convert them to grey PNG;"
-                + " inspect then prints the thresholds for --label-map. (ADG-217)");
+                + " inspect then prints the thresholds for --label-map. (ADG-215)");
     }
 
     @Test
@@ -291,7 +291,7 @@ class LabelReaderTest {
 
         assertThatThrownBy(() -> DatasetFolder.open(root).with(LabelMapping.parse(List.of("merci:255=1"))))
                 .hasMessage("The label mapping names the site merci, but " + root + " has only mercy. Use the"
-                        + " site's folder name in --label-map. (ADG-219)");
+                        + " site's folder name in --label-map. (ADG-218)");
     }
 
     @Test

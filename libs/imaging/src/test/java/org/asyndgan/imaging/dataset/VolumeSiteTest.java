@@ -172,7 +172,7 @@ class VolumeSiteTest {
         (isPlaced ? label : label.unplaced()).write(site.resolve("labels/" + file));
         String advice = "\"match_labels_by_index\": true";
 
-        assertThatThrownBy(this::inspection).hasMessageContainingAll(advice, "ADG-631");
+        assertThatThrownBy(this::inspection).hasMessageContainingAll(advice, "ADG-205");
         TestImages.text(site.resolve("dataset.json"), "{" + advice + "}");
         assertThat(labelValues("p1")).isEqualTo(expected);
 
@@ -187,7 +187,7 @@ class VolumeSiteTest {
         volume(8, 8, LABEL).affine(2, 0, 0, 0, 0, 2, 0, 0, 0, 0, 3, 0).write(site.resolve("labels/p1.nii"));
         TestImages.text(site.resolve("dataset.json"), "{\"match_labels_by_index\": true}");
 
-        assertThatThrownBy(this::inspection).hasMessageContaining("ADG-631").hasMessageNotContaining("by_index");
+        assertThatThrownBy(this::inspection).hasMessageContaining("ADG-205").hasMessageNotContaining("by_index");
     }
 
     @ParameterizedTest

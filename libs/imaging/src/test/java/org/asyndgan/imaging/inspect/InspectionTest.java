@@ -66,7 +66,7 @@ class InspectionTest {
 
     @Test
     void explainsWhyAFolderCannotBeUsed() {
-        assertThatThrownBy(this::inspection).hasMessageContainingAll(root + " contains no site", "ADG-202");
+        assertThatThrownBy(this::inspection).hasMessageContainingAll(root + " contains no site", "ADG-203");
     }
 
     @Nested

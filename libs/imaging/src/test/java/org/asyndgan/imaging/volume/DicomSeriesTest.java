@@ -367,7 +367,7 @@ class DicomSeriesTest {
             refuses("Volume " + folder.resolve("images/p1") + " and its labels " + file + " cannot be"
                     + " aligned: only " + folder.resolve("images/p1")
                     + " has a position. " + BY_INDEX + "Save both with orientation and position."
-                    + " (ADG-631)");
+                    + " (ADG-205)");
         }
 
         @Test
@@ -376,7 +376,7 @@ class DicomSeriesTest {
             Path file = nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 100, 0, -.5f, 0, 90, 0, 0, 2, 2}, VALUES);
 
             assertThatThrownBy(DicomSeriesTest.this::read)
-                    .hasMessageContainingAll(file.toString(), "outside", "ADG-631");
+                    .hasMessageContainingAll(file.toString(), "outside", "ADG-205");
         }
 
         private void series(int slices) throws IOException {
@@ -416,7 +416,7 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
 
             refuses("DICOM file " + file + " cannot be used: " + why + " (transfer syntax " + syntax + "). Convert"
-                    + " the series to uncompressed little endian with gdcmconv --raw IN OUT. (ADG-635)");
+                    + " the series to uncompressed little endian with gdcmconv --raw IN OUT. (ADG-206)");
         }
 
         @Test
@@ -428,7 +428,7 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
 
             refuses("DICOM file " + file + " cannot be used: its compressed pixel data is truncated or damaged."
-                    + " (ADG-635)");
+                    + " (ADG-206)");
         }
 
         @Test
@@ -440,7 +440,7 @@ class DicomSeriesTest {
             refuses("DICOM folder " + folder.resolve("images/p1")
                     + " cannot be used: it holds 2 scans (a, b), and only you know which one is labelled."
                     + " dcm2niix -z y -f %f-%s -o OUT IN writes one file for each; replace the folder by the labelled one as CASE.nii.gz,"
-                    + " or by several channels as CASE_0000.nii.gz and so on. (ADG-635)");
+                    + " or by several channels as CASE_0000.nii.gz and so on. (ADG-206)");
         }
 
         @Test
@@ -450,7 +450,7 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
 
             refuses("DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices a and b have the same"
-                    + " position. Keep only the files of one volume. (ADG-635)");
+                    + " position. Keep only the files of one volume. (ADG-206)");
         }
 
         @Test
@@ -461,7 +461,7 @@ class DicomSeriesTest {
 
             refuses("DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices b and a differ in"
                     + " size, spacing, orientation or photometric interpretation. Keep only the files of one"
-                    + " volume. (ADG-635)");
+                    + " volume. (ADG-206)");
         }
 
         @Test
@@ -472,7 +472,7 @@ class DicomSeriesTest {
             refuses("DICOM file " + file
                     + " cannot be used: it is enhanced multi-frame DICOM, with several slices per file (here"
                     + " 30). Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN, or export it as classic DICOM,"
-                    + " one slice per file. (ADG-635)");
+                    + " one slice per file. (ADG-206)");
         }
 
         @Test
@@ -481,7 +481,7 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
 
             refuses("DICOM file " + file + " cannot be used: its pixels are RGB, but only MONOCHROME1 and MONOCHROME2"
-                    + " are supported. Save colour images as PNG, TIFF or JPEG; they need no import. (ADG-635)");
+                    + " are supported. Save colour images as PNG, TIFF or JPEG; they need no import. (ADG-206)");
         }
 
         @Test
@@ -491,7 +491,7 @@ class DicomSeriesTest {
             Files.write(file, Arrays.copyOf(whole, whole.length - 1));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: it is truncated or damaged. (ADG-635)");
+            refuses("DICOM file " + file + " cannot be used: it is truncated or damaged. (ADG-206)");
         }
     }
 
@@ -544,7 +544,7 @@ class DicomSeriesTest {
             label(1, 1).text(0x00080060, "CS", "SEG").write(labels("a"));
 
             refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: " + DicomSlice.SEGMENTATION
-                    + ". (ADG-635)");
+                    + ". (ADG-206)");
         }
 
         @Test
@@ -557,7 +557,7 @@ class DicomSeriesTest {
 
             refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: it contains contours (RTSTRUCT)"
                     + " but no pixels. Replace it by the masks of plastimatch convert --input FILE --referenced-ct images/CASE"
-                    + " --output-prefix labels/CASE --prefix-format nii.gz, or by those of dcmrtstruct2nii. (ADG-635)");
+                    + " --output-prefix labels/CASE --prefix-format nii.gz, or by those of dcmrtstruct2nii. (ADG-206)");
         }
 
         @Test
@@ -566,7 +566,7 @@ class DicomSeriesTest {
             Path file = label(1, 1).text(0x00280004, "CS", "MONOCHROME1").write(labels("a"));
 
             refuses("DICOM file " + file + " cannot be used: it shows 0 as white (MONOCHROME1), so the background"
-                    + " value is ambiguous. Save labels as MONOCHROME2, or as NIfTI. (ADG-635)");
+                    + " value is ambiguous. Save labels as MONOCHROME2, or as NIfTI. (ADG-206)");
         }
 
         @Test
@@ -577,7 +577,7 @@ class DicomSeriesTest {
             refuses("The labels in " + folder.resolve("labels/p1") + " contain 0.5, but labels must be integers from 0"
                     + " to 65535 (tolerance 0.050). Save them as unscaled integers, resampled by nearest neighbour."
                     + " Threshold an interpolated binary mask at half its maximum. Store what is not annotated as -1 or 255."
-                    + " (ADG-631)");
+                    + " (ADG-205)");
         }
     }
 
@@ -615,7 +615,7 @@ class DicomSeriesTest {
                 + " are not on the same voxel grid: they"
                 + " differ in " + difference
                 + ". " + BY_INDEX
-                + "Resample the labels to the image, by nearest neighbour, or export both again. (ADG-631)";
+                + "Resample the labels to the image, by nearest neighbour, or export both again. (ADG-205)";
     }
 
     private static DicomWriter image(int number, int first) {

@@ -75,7 +75,7 @@ class RadiographTest {
         radiograph().text(0x00200013, "IS", "2").write(site.resolve("images/a/side.dcm"));
         mask("a");
 
-        assertThatThrownBy(this::read).hasMessageContainingAll("2 radiographs", "a case of its own", "ADG-635");
+        assertThatThrownBy(this::read).hasMessageContainingAll("2 radiographs", "a case of its own", "ADG-206");
     }
 
     @Test
@@ -84,7 +84,7 @@ class RadiographTest {
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 4));
         mask("a");
 
-        assertThatThrownBy(this::read).hasMessageContainingAll("truncated", "ADG-635");
+        assertThatThrownBy(this::read).hasMessageContainingAll("truncated", "ADG-206");
     }
 
     @Test

@@ -290,7 +290,7 @@ class SlicesTest {
             writeCase(volume(COUNT), volume(COUNT));
             Files.write(folder.resolve("images/p1.nii"), new byte[400]);
 
-            refuses("Volume " + folder.resolve("images/p1.nii") + " cannot be used: it has no NIfTI header. (ADG-630)");
+            refuses("Volume " + folder.resolve("images/p1.nii") + " cannot be used: it has no NIfTI header. (ADG-206)");
         }
 
         @Test
@@ -300,7 +300,7 @@ class SlicesTest {
             byte[] whole = Files.readAllBytes(file);
             Files.write(file, Arrays.copyOf(whole, whole.length - 1));
 
-            refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
+            refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-206)");
         }
 
         /** Corrupts the gzip checksum; the content itself still decompresses. */
@@ -316,7 +316,7 @@ class SlicesTest {
             damaged[damaged.length - 8] ^= 1;
             Files.write(file, damaged);
 
-            refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
+            refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-206)");
         }
 
         /** A NaN slope means no scaling; a valid slope requires a valid intercept. */
@@ -327,7 +327,7 @@ class SlicesTest {
 
             writeCase(volume(COUNT), volume(COUNT).scaled(2, Double.NaN));
             refuses("Volume " + folder.resolve("labels/p1.nii")
-                    + " cannot be used: it has an invalid rescale slope or intercept: 2.0 and NaN. (ADG-630)");
+                    + " cannot be used: it has an invalid rescale slope or intercept: 2.0 and NaN. (ADG-206)");
         }
 
         @Test
@@ -335,7 +335,7 @@ class SlicesTest {
             writeCase(volume(COUNT).type(128, 3, (buffer, value) -> buffer.put(new byte[3])), volume(COUNT));
 
             refuses("Volume " + folder.resolve("images/p1.nii")
-                    + " cannot be used: its voxels are colours (type 128); save one value per voxel. (ADG-630)");
+                    + " cannot be used: its voxels are colours (type 128); save one value per voxel. (ADG-206)");
         }
     }
 
@@ -346,7 +346,7 @@ class SlicesTest {
         long before = threads.getCurrentThreadAllocatedBytes();
 
         assertThatThrownBy(() -> VolumeFiles.read(file, Use.IMAGE))
-                .hasMessage("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
+                .hasMessage("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-206)");
 
         // The header declares 1 GB.
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000_000);
@@ -423,8 +423,8 @@ class SlicesTest {
                 new NiftiWriter(2, 1, 1, 1, 1).write(folder.resolve("c.nii")));
 
         assertThatThrownBy(() -> Slices.read(List.of(nine), Optional.empty()))
-                .hasMessageContainingAll("9 volumes", "ADG-630");
-        assertThatThrownBy(() -> Slices.read(unequal, Optional.empty())).hasMessageContainingAll("size", "ADG-631");
+                .hasMessageContainingAll("9 volumes", "ADG-206");
+        assertThatThrownBy(() -> Slices.read(unequal, Optional.empty())).hasMessageContainingAll("size", "ADG-205");
     }
 
     @Test
@@ -442,9 +442,9 @@ class SlicesTest {
         assertThat(IntStream.range(0, 6).map(labels::at).toArray()).containsExactly(0, 0, 0, 300, 2, 5);
         assertThat(List.of(labels.height(), labels.width(), labels.bits())).containsExactly(4, 3, 16);
         assertThat(slices.remarks()).singleElement().asString().contains("overlap");
-        assertThatThrownBy(() -> slices.labels(organs, Map.of("cyst", 1))).hasMessageContainingAll("liver", "ADG-631");
+        assertThatThrownBy(() -> slices.labels(organs, Map.of("cyst", 1))).hasMessageContainingAll("liver", "ADG-205");
         volume(COUNT).write(organs.resolve("liver.nii"));
-        assertThatThrownBy(() -> slices.labels(organs, values)).hasMessageContainingAll("several values", "ADG-631");
+        assertThatThrownBy(() -> slices.labels(organs, values)).hasMessageContainingAll("several values", "ADG-205");
     }
 
     @ParameterizedTest

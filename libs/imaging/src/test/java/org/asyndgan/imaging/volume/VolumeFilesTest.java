@@ -180,7 +180,7 @@ class VolumeFilesTest {
 
         assertThatThrownBy(() -> read(file))
                 .isInstanceOf(CodedException.class)
-                .hasMessageContainingAll(file.toString(), fact, "ADG-630");
+                .hasMessageContainingAll(file.toString(), fact, "ADG-206");
     }
 
     @Test

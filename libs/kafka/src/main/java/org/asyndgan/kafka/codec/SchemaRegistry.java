@@ -149,7 +149,7 @@ public final class SchemaRegistry implements AutoCloseable {
                 topic.name(), topic.partition().partition(), topic.key(value).orElse(null), write(topic, value));
     }
 
-    /** Serialises a value. Fails with ADG-105 if the schema is unregistered, ADG-122 above {@link Topic#maxBytes}. */
+    /** Serialises a value. Fails with ADG-104 if the schema is unregistered, ADG-122 above {@link Topic#maxBytes}. */
     public <T> byte[] write(Topic<T> topic, T value) {
         requireRegistered(topic.kind());
         byte[] bytes = serializer.serialize(topic.name(), topic.encode(value));
@@ -266,7 +266,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private TransportException notRegistered(TopicKind kind) {
         return failure(
-                ErrorCode.SCHEMA_NOT_REGISTERED,
+                ErrorCode.SCHEMA_INCOMPATIBLE,
                 "does not know this program's " + kind.schema().getName()
                         + ". Use the same version as the generator, and ask the operator to rerun provision with it.",
                 null);

@@ -27,7 +27,7 @@ public final class RunAdmin {
      *
      * <p>An unfinished run becomes the latest again, so that sites return to it. Sites may be added to a known run.
      *
-     * @throws org.asyndgan.kafka.TransportException ADG-129 if a run of this name has other settings, ADG-106 if it has lost a topic
+     * @throws org.asyndgan.kafka.TransportException ADG-505 if a run of this name has other settings, ADG-106 if it has lost a topic
      */
     public static RunStatus open(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
         Topics topics = link.topics(run);

@@ -71,7 +71,7 @@ public final class RunCatalog implements AutoCloseable {
     /**
      * Returns all runs, latest first. Does not wait for new records, so a change may take a few calls to appear.
      *
-     * @throws TransportException ADG-129 if a run's settings have changed since this catalog first read them
+     * @throws TransportException ADG-505 if a run's settings have changed since this catalog first read them
      */
     public synchronized List<RunStatus> runs() {
         for (var next = reader.poll(Duration.ZERO); next.isPresent(); next = reader.poll(Duration.ZERO)) {
@@ -107,7 +107,7 @@ public final class RunCatalog implements AutoCloseable {
         latestFirst.add(0, status);
     }
 
-    /** Throws {@link TransportException} (ADG-129) if a run of this name has different settings. */
+    /** Throws {@link TransportException} (ADG-505) if a run of this name has different settings. */
     synchronized void requireSame(RunSettings run) {
         RunSettings first =
                 named(run.name(), latestFirst).map(RunStatus::settings).orElse(run);
@@ -115,7 +115,7 @@ public final class RunCatalog implements AutoCloseable {
             Map<String, Object> differences = new TreeMap<>(first.values());
             differences.entrySet().removeAll(run.values().entrySet());
             throw new TransportException(
-                    ErrorCode.OTHER_RUN_SETTINGS,
+                    ErrorCode.RUN_MISMATCH,
                     "Run " + run.name() + " was opened with " + differences + ", and a run's settings never change."
                             + " Start the generator with those settings, or with another name for --run.",
                     null);

@@ -115,7 +115,7 @@ class RunCatalogIT {
         RunSettings other = SETTINGS.with("image.size", 32);
         String message =
                 "Run tiny was opened with {image.size=16}, and a run's settings never change. Start the generator"
-                        + " with those settings, or with another name for --run. (ADG-129)";
+                        + " with those settings, or with another name for --run. (ADG-505)";
         RunCatalog ofASite = run.open(new RunCatalog(run.link));
 
         assertThatThrownBy(() -> RunAdmin.open(run.link, other, SITES)).hasMessage(message);

@@ -62,7 +62,7 @@ final class Libtorch {
      * Loads the native libraries.
      *
      * @param type the element type: float32, or float64 for gradient checks
-     * @throws CodedException ADG-639 if there is no such device, or the native libraries cannot be loaded
+     * @throws CodedException ADG-619 if there is no such device, or the native libraries cannot be loaded
      */
     static Libtorch load(String device, ScalarType type) {
         System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxBytes", "0");
@@ -87,7 +87,7 @@ final class Libtorch {
             return new Libtorch(device, type);
         } catch (LinkageError e) {
             throw new CodedException(
-                    ErrorCode.LIBTORCH_NOT_LOADED,
+                    ErrorCode.NATIVE_LIBRARY_NOT_LOADED,
                     "libtorch cannot be loaded: " + e.getMessage() + ". It needs at least glibc 2.35 or macOS 15"
                             + (device.equals(CUDA) ? ", CUDA 13 and cuDNN 9" : "")
                             + "; see docs/gpu.md, or omit --engine.",
@@ -114,7 +114,7 @@ final class Libtorch {
 
     private static CodedException noGpu(LinkageError cause) {
         return new CodedException(
-                ErrorCode.LIBTORCH_NOT_LOADED,
+                ErrorCode.NATIVE_LIBRARY_NOT_LOADED,
                 "libtorch found no CUDA device" + (cause == null ? "" : " (" + cause.getMessage() + ")")
                         + "; omit --device cuda to run on the CPU, or see docs/gpu.md for the GPU requirements.",
                 cause);
@@ -141,7 +141,7 @@ final class Libtorch {
     /**
      * Runs the work, then frees every tensor that it created and did not retain.
      *
-     * @throws CodedException ADG-613 if the GPU has no memory left
+     * @throws CodedException ADG-610 if the GPU has no memory left
      * @throws OutOfMemoryError if the host has none
      */
     <T> T call(Supplier<T> work) {
@@ -153,7 +153,7 @@ final class Libtorch {
             String message = String.valueOf(e.getMessage());
             if (GPU_EXHAUSTED.matcher(message).find()) {
                 throw new CodedException(
-                        ErrorCode.GPU_OUT_OF_MEMORY,
+                        ErrorCode.OUT_OF_MEMORY,
                         "The GPU has no memory left. Start a new run with a lower draft.size if this happened in a"
                                 + " denoiser or the draft, batchSize if in the refiner or a discriminator, or"
                                 + " segmentation.batchSize if in the U-Net.",

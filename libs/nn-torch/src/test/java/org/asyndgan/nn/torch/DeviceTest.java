@@ -30,7 +30,7 @@ class DeviceTest {
         assertThatThrownBy(() -> Engine.use("torch", "cuda"))
                 .isInstanceOf(CodedException.class)
                 .hasMessage("libtorch found no CUDA device; omit --device cuda to run on the CPU, or see docs/gpu.md"
-                        + " for the GPU requirements. (ADG-639)");
+                        + " for the GPU requirements. (ADG-619)");
     }
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class DeviceTest {
         assertThatThrownBy(() -> libtorch.run(() -> {
                     throw new RuntimeException(ofLibtorch);
                 }))
-                .hasMessageContainingAll("draft.size", "batchSize", "segmentation.batchSize", "ADG-613")
+                .hasMessageContainingAll("draft.size", "batchSize", "segmentation.batchSize", "ADG-610")
                 .satisfies(e -> assertThat(JvmErrors.message(e)).isEmpty());
     }
 

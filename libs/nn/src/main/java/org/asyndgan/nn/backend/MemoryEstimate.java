@@ -34,7 +34,7 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
     /**
      * Estimates a network's memory on the current backend.
      *
-     * @throws CodedException ADG-612 if a tensor is too large for an array
+     * @throws CodedException ADG-610 if a tensor is too large for an array
      */
     public static MemoryEstimate of(Graph graph, BatchShape shape) {
         ParameterVector vector = graph.parameters();

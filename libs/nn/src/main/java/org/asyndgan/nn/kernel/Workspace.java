@@ -62,7 +62,7 @@ public final class Workspace implements AutoCloseable {
     static int arrayLength(double elements) {
         if (elements > Integer.MAX_VALUE) {
             throw new CodedException(
-                    ErrorCode.NETWORK_TOO_LARGE,
+                    ErrorCode.OUT_OF_MEMORY,
                     "A network needs an array of " + (long) elements + " elements, over the limit of "
                             + Integer.MAX_VALUE + "; use smaller batches, images or networks.");
         }

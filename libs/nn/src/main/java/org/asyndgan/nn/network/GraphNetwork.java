@@ -74,7 +74,7 @@ final class GraphNetwork implements Network {
     private CodedException outOfMemory(NamedTensors inputs, OutOfMemoryError exhausted) {
         MemoryEstimate need = MemoryEstimate.of(graph, graph.shapeOf(inputs));
         return new CodedException(
-                ErrorCode.NETWORK_TOO_LARGE,
+                ErrorCode.OUT_OF_MEMORY,
                 "No memory is left for the " + name() + " on " + inputs + ", which needs " + need
                         + "; use smaller batches or images, or raise -Xmx.",
                 exhausted);

@@ -53,7 +53,7 @@ class MemoryTest {
         assertThatThrownBy(
                         () -> DiscriminatorKind.PATCH.architecture(0, 1, 256, 3).memory(32, 1024, 1024))
                 .hasMessage("A network needs an array of 2147483648 elements, over the limit of 2147483647; use"
-                        + " smaller batches, images or networks. (ADG-612)");
+                        + " smaller batches, images or networks. (ADG-610)");
     }
 
     @Test
@@ -62,6 +62,6 @@ class MemoryTest {
         assertThatThrownBy(() ->
                         DiscriminatorKind.PATCH.architecture(0, 1, 8192, 1).memory(1, 8, 8))
                 .hasMessage("A network needs an array of 2147622912 elements, over the limit of 2147483647; use"
-                        + " smaller batches, images or networks. (ADG-612)");
+                        + " smaller batches, images or networks. (ADG-610)");
     }
 }

@@ -63,7 +63,7 @@ final class KnownSettings {
     /**
      * Checks a source that may also contain the settings of other programs.
      *
-     * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty
+     * @throws SettingsException ADG-504 if a name is unknown, ADG-503 if a value is empty
      */
     static void require(PropertySource source) {
         boolean isEnvironment = source.getConvention() == PropertyConvention.ENVIRONMENT_VARIABLE;

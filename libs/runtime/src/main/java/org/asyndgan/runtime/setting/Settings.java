@@ -69,7 +69,7 @@ public final class Settings {
     /**
      * Checks the names in these flags, the environment and the system properties, without starting an application.
      *
-     * @throws SettingsException ADG-504 if one is unknown, ADG-461 if its value is empty
+     * @throws SettingsException ADG-504 if one is unknown, ADG-503 if its value is empty
      */
     public static void requireKnown(Map<String, ?> flags) {
         KnownSettings.require(flags);

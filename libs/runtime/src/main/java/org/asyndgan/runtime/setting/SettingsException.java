@@ -18,12 +18,12 @@ public final class SettingsException extends CodedException {
     /** Reports a missing setting; {@code purpose} describes the value, such as {@code a name for the run}. */
     public static SettingsException missing(String setting, String purpose) {
         return new SettingsException(
-                ErrorCode.SETTING_MISSING, "Setting " + setting + " is missing; set it to " + purpose + ".", null);
+                ErrorCode.SETTING_INVALID, "Setting " + setting + " is missing; set it to " + purpose + ".", null);
     }
 
     static SettingsException unreadable(String setting, Object value, String expected) {
         String message = "Setting " + setting + " is \"" + value + "\", which is not " + expected + ".";
-        return new SettingsException(ErrorCode.SETTING_UNREADABLE, message, null);
+        return new SettingsException(ErrorCode.SETTING_INVALID, message, null);
     }
 
     /** Reports invalid or conflicting settings; the message names them and says how to fix them. */
@@ -50,7 +50,7 @@ public final class SettingsException extends CodedException {
 
     static SettingsException empty(String setting) {
         return new SettingsException(
-                ErrorCode.SETTING_EMPTY,
+                ErrorCode.SETTING_INVALID,
                 "Setting " + setting + " is empty. Give it a value, or remove it to use the default.",
                 null);
     }

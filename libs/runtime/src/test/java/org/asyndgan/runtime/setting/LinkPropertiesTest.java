@@ -133,7 +133,7 @@ class LinkPropertiesTest {
             assertThatThrownBy(() -> Settings.bind(arguments(Map.of()), LinkProperties.class)
                             .settings())
                     .hasMessage("Setting asyndgan.link.brokers is missing; set it to the Kafka brokers' addresses, such"
-                            + " as broker-1:9092,broker-2:9092. (ADG-501)");
+                            + " as broker-1:9092,broker-2:9092. (ADG-503)");
         }
 
         @Test
@@ -143,7 +143,7 @@ class LinkPropertiesTest {
                             .settings())
                     .hasMessage(
                             "Setting asyndgan.link.registry is missing; set it to the schema registry's URL, such as"
-                                    + " http://registry:8081. (ADG-501)");
+                                    + " http://registry:8081. (ADG-503)");
         }
 
         @Test
@@ -191,7 +191,7 @@ class LinkPropertiesTest {
             assertThatThrownBy(() ->
                             Settings.bind(arguments(Map.of("asyndgan.http.linger", "soon")), HttpProperties.class))
                     .hasMessage("Setting asyndgan.http.linger is \"soon\", which is not a duration such as 30s"
-                            + " or 5m. (ADG-502)");
+                            + " or 5m. (ADG-503)");
         }
     }
 

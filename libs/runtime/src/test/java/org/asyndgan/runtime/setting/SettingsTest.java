@@ -41,7 +41,7 @@ class SettingsTest {
         "HTTP_ALLOWED_HOSTS, x, ADG-504, ASYNDGAN_HTTP_ALLOWED_HOSTS",
         "ASYNDGAN_LINK_KAFAK_SECURITY_PROTOCOL, x, ADG-504, ASYNDGAN_LINK_KAFKA_*",
         "ASYNDGAN_LOG_FROMAT, x, ADG-504, ASYNDGAN_LOG_FORMAT",
-        "ASYNDGAN_THREADS, '', ADG-461, ASYNDGAN_THREADS"
+        "ASYNDGAN_THREADS, '', ADG-503, ASYNDGAN_THREADS"
     })
     void refusesAVariable(String name, String value, String code, String named) {
         assertThatThrownBy(() -> KnownSettings.require(environment(name, value)))

@@ -47,7 +47,7 @@ record BuildStamp(String hash) {
     /**
      * Stamps a new or empty folder, and accepts one that has this stamp.
      *
-     * @throws CodedException ADG-702 for any other folder, and ADG-703 if it cannot be written
+     * @throws CodedException ADG-702 for any other folder, and ADG-624 if it cannot be written
      */
     void claim(Path runs) {
         Path stamp = runs.resolve(FILE);
@@ -63,7 +63,7 @@ record BuildStamp(String hash) {
             }
         } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    ErrorCode.RESULT_UNUSABLE,
                     "The folder " + runs + " cannot be written: " + FileErrors.reason(e)
                             + ". Choose another with --runs.",
                     e);

@@ -115,7 +115,7 @@ class ReferenceStepTest {
 
             assertThatThrownBy(() -> site.answer(batch))
                     .isInstanceOf(CodedException.class)
-                    .hasMessageContainingAll("step 1", "model.5.bias", "discriminator.learningRate", "ADG-401");
+                    .hasMessageContainingAll("step 1", "model.5.bias", "discriminator.learningRate", "ADG-303");
         }
     }
 
